@@ -22,8 +22,12 @@ public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backen
             await service.ForgetConsumersAsync();
             await service.PublishAsync($"meanwhile-{time}");
             await Eventually.BeTrueAsync(async () => (await service.ReadEffectsAsync()).Length == 1 + time);
+
+            // Consumers that are gone again before the watch has seen them back would end the service.
+            await service.WatchedAsync();
         }
     }
+
     [Fact]
     public async Task A_service_whose_consumers_cannot_come_back_ends_so_that_it_is_started_again()
     {

@@ -96,6 +96,14 @@ internal sealed class TrialService : IAsyncDisposable
         await _host!.Services.GetRequiredService<IBusControl>().StopAsync(limit.Token);
     }
 
+    /// <summary>Waits until the watch of consumers finds one on every queue.</summary>
+    public Task WatchedAsync()
+    {
+        var queues = _host!.Services.GetRequiredService<WatchedQueues>();
+        var before = queues.WholeLooks;
+        return Eventually.BeTrueAsync(() => Task.FromResult(queues.WholeLooks > before));
+    }
+
     /// <summary>Whether the service ends, without having been asked to.</summary>
     public bool IsStopping =>
         _host!.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested;
@@ -141,6 +149,7 @@ internal sealed class TrialService : IAsyncDisposable
                 builder.AddPostgres(typeof(TrialService).Assembly);
                 builder.AddMessaging(typeof(TrialService).Assembly);
                 builder.Services.AddSingleton(Script);
+                ObserveWatch(builder.Services);
             },
             app => app.MapServiceDefaults(),
             configuration);
@@ -225,4 +234,12 @@ internal sealed class TrialService : IAsyncDisposable
                 return page.GetProperty("items").EnumerateArray().ToArray();
             },
             items => items.Length == count);
+
+    private static void ObserveWatch(IServiceCollection services)
+    {
+        services.Remove(services.Single(one => !one.IsKeyedService && one.ImplementationType == typeof(ConsumerWatch)));
+        services.AddSingleton(provider => new WatchedQueues(provider.GetRequiredService<ConsumerQueues>().Names));
+        services.AddHostedService(provider => ActivatorUtilities.CreateInstance<ConsumerWatch>(
+            provider, new ConsumerQueues(provider.GetRequiredService<WatchedQueues>())));
+    }
 }
