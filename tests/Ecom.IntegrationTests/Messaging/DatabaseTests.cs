@@ -24,8 +24,9 @@ public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
         await using var service = await StartAsync(database);
         var name = new NpgsqlConnectionStringBuilder(database.ConnectionString).Database;
 
-        await ExecuteAsync(database, $"""
-            alter database "{name}" set default_transaction_read_only = on;
+        // Committed first: who connects again before that may still write.
+        await ExecuteAsync(database, $"alter database \"{name}\" set default_transaction_read_only = on");
+        await ExecuteAsync(database, """
             select pg_terminate_backend(pid) from pg_stat_activity
             where datname = current_database() and pid <> pg_backend_pid() and backend_type = 'client backend'
             """);
