@@ -4,6 +4,7 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Recommendation;
+using Ecom.Recommendation.Lists;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -135,6 +136,13 @@ internal sealed class RecommendationHost : IAsyncDisposable
     public async Task TellCatalogueAsync(params ProductChanged[] products)
     {
         await Task.WhenAll(products.Select(PublishAsync));
+
+        // Each follows by itself, and a popular list made of some of the products puts those before the others.
+        var catalogue = Service.Services.GetRequiredService<Catalogue>();
+        var lists = Service.Services.GetRequiredService<PopularLists>();
+        await Eventually.BeTrueAsync(() => Task.FromResult(products.All(told =>
+            catalogue.Shelf.Any(one => one.Id == told.ProductId)
+            && lists.Popular.Any(one => one.Product.Id == told.ProductId))));
         await AskAsync("placement=trending&count=50", answer => answer.Items.Count >= products.Length);
     }
 
