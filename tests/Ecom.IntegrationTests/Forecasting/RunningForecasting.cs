@@ -22,6 +22,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
     private readonly Dictionary<string, string?> _configuration;
     private ServiceHost? _service;
     private int _versions;
+    private bool _hasNewSales;
 
     private RunningForecasting(Dictionary<string, string?> configuration) => _configuration = configuration;
 
@@ -85,6 +86,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
         // A forecast of a part of them would be another one.
         await Eventually.BeTrueAsync(async () =>
             await CountAsync($"order_lines where product_id = '{product}'") >= days);
+        _hasNewSales = true;
     }
 
     public async Task PublishAsync<T>(T message)
@@ -92,8 +94,17 @@ internal sealed class RunningForecasting : IAsyncDisposable
         await Service.Services.GetRequiredService<IBus>().Publish(message);
 
     /// <summary>Forecasts again and again until the product's forecast fits.</summary>
-    public async Task<Forecast> ForecastAsync(string product, Func<Forecast, bool> fits) =>
-        (await ReadForecastAsync(product, forecast => forecast is not null && fits(forecast)))!;
+    public async Task<Forecast> ForecastAsync(string product, Func<Forecast, bool> fits)
+    {
+        // The first run begins by itself with the first order, and what it makes of a few days may fit too.
+        if (_hasNewSales)
+        {
+            _hasNewSales = false;
+            await ForecastAllAsync();
+        }
+
+        return (await ReadForecastAsync(product, forecast => forecast is not null && fits(forecast)))!;
+    }
 
     /// <summary>Forecasts again and again until the product has no forecast.</summary>
     public Task NoForecastAsync(string product) => ReadForecastAsync(product, forecast => forecast is null);
