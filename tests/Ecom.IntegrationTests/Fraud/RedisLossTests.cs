@@ -283,7 +283,8 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     private async Task<JsonElement> ActiveAsync(int after) => await Eventually.ReadAsync(
         async () => (await _client.GetFromJsonAsync<JsonElement[]>("/v1/generations"))!
             .First(generation => generation.GetProperty("state").GetString() == "active"),
-        active => active.GetProperty("number").GetInt32() > after);
+        active => active.GetProperty("number").GetInt32() > after
+            && _fraud.Services.GetRequiredService<Generations>().Active.Number > after);
 
     private async Task FlushAsync(bool keepMarker = false)
     {
