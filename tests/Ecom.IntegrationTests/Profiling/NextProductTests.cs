@@ -30,11 +30,16 @@ public sealed class NextProductTests(Backends backends) : ProfilingFixture(backe
         await SettleAsync();
         using var client = Service.CreateClient("admin");
 
-        var profile = await ReadAsync(client, "ann", "?nextProducts=3");
+        // A profile goes without products that take more than two seconds.
+        var profile = await Eventually.ReadAsync(
+            () => ReadAsync(client, "ann", "?nextProducts=3"),
+            read => read.GetProperty("nextProducts").ValueKind != JsonValueKind.Null);
         var next = Assert.Single(profile.GetProperty("nextProducts").EnumerateArray());
         Assert.Equal("cup", next.GetProperty("productId").GetString());
         Assert.False(next.TryGetProperty("recommendationId", out _));
-        Assert.Equal("cup", Assert.Single((await new CustomerClient(client).GetNextProductsAsync("ann"))!).ProductId);
+        var offered = await Eventually.ReadAsync(
+            () => new CustomerClient(client).GetNextProductsAsync("ann"), products => products is not null);
+        Assert.Equal("cup", Assert.Single(offered!).ProductId);
         Assert.False((await ReadAsync(client, "ann", "")).TryGetProperty("nextProducts", out _));
         Assert.False(await HasProductsAsync(client, "bob"));
         using var refused = await client.GetAsync("/v1/customers/ann/profile?nextProducts=11");
