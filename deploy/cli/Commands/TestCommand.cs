@@ -100,6 +100,9 @@ internal static class TestCommand
 
         // That no memory can be written and run at once protects a service, and costs tests a twentieth of their time.
         start.Environment["DOTNET_EnableWriteXorExecute"] = "0";
+
+        // Nothing that tests start runs long enough to gain from compiling by profile.
+        start.Environment["DOTNET_TieredPGO"] = "0";
         if (addresses is not null)
         {
             start.Environment["ECOM_TEST_POSTGRES"] = addresses.Postgres;

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Services;
@@ -12,8 +13,12 @@ internal static class ReleaseBuild
     /// <exception cref="SetupException">The build fails; carries its errors.</exception>
     public static async Task RunAsync(string solution, CancellationToken cancellation)
     {
-        var result = await ExternalCommand.TryRunAsync(
-            "dotnet", ["build", solution, "-c", "Release", "-v", "q", "--nologo", "-nodeReuse:false"], cancellation);
+        var start = new ProcessStartInfo(
+            "dotnet", ["build", solution, "-c", "Release", "-v", "q", "--nologo", "-nodeReuse:false"]);
+
+        // Compiling the compiler by its profile makes a build a third longer.
+        start.Environment["DOTNET_TieredPGO"] = "0";
+        var result = await ExternalCommand.TryRunAsync(start, _ => { }, cancellation);
         if (result.ExitCode != 0)
         {
             throw new SetupException(
