@@ -73,10 +73,10 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
 
         var orderId = properties.Id("order_id");
         var unpriced = orderId is null ? null : new HashSet<string>(StringComparer.Ordinal);
-        var hasLines = OrderLines.Find(properties) is { Count: > 0 };
         var amount = OrderTotal.IsStated(properties) ? null
-            : Array.Find(_amounts, name => properties.Describing.Number(name) > 0);
+            : Array.Find(_amounts, name => !properties.Lacks(name) && properties.Describing.Number(name) != 0);
         var hasAmount = amount is not null || OrderTotal.IsStated(properties);
+        var hasLines = ReturnsGoods(properties, hasAmount);
         var lines = hasLines ? orderLines.Read(properties, currency, unpriced) : ReadLines.None(0);
         var isWhole = orderId is not null && !hasLines && !hasAmount && !isPart;
         var hasCurrency = !properties.Lacks("currency") || !money.HasOtherCurrencies;
@@ -140,6 +140,24 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
         {
             BusinessId = orderId,
         };
+    }
+
+    // Next to an amount, a product that is merely named says what the money is for: 5.00 for a scratched mug.
+    private static bool ReturnsGoods(Fields properties, bool hasAmount)
+    {
+        if (OrderLines.Find(properties) is not { Count: > 0 } goods)
+        {
+            return false;
+        }
+
+        if (!hasAmount || !properties.Lacks("products") || goods.All(line => line.TryGetProperty("price", out _)))
+        {
+            return true;
+        }
+
+        properties.Describing.Fail(
+            Reasons.ProductsMissing, "products", "taken as money alone: list goods that came back here");
+        return false;
     }
 
     // Segment knows one coupon; shops that grant several send "A,B".

@@ -234,6 +234,11 @@ public sealed class OrderReadingTests
     [InlineData("""  "refundAmount":5  """, 500, 0)]
     [InlineData("""  "items":[{"product_id":"mug","price":10}]  """, 1000, 1)]
     [InlineData("""  "product_id":"mug","quantity":2,"price":10  """, 2000, 1)]
+    [InlineData("""  "total":5,"sku":"mug"  """, 500, 0)]
+    [InlineData("""  "total":5,"sku":"mug","type":"partial"  """, 500, 0)]
+    [InlineData("""  "amount":5,"product_id":"mug"  """, 500, 0)]
+    [InlineData("""  "total":5,"items":[{"sku":"mug"}]  """, 500, 0)]
+    [InlineData("""  "total":12,"items":[{"sku":"mug","price":10}]  """, 1200, 1)]
     public void A_refund_is_what_its_sender_says_under_whatever_usual_name(string said, long total, int lines)
     {
         var refund = Read.Message<OrderRefunded>(Read.Json($$"""
@@ -256,6 +261,14 @@ public sealed class OrderReadingTests
 
         Assert.Empty(Read.Message<OrderRefunded>(read).Lines);
         Assert.True(read.FromOrder!.IsWhole);
+    }
+
+    [Fact]
+    public void An_amount_that_cannot_be_read_is_never_taken_for_the_whole()
+    {
+        var read = Read.Track("Order Refunded", new { order_id = "o", refund_amount = new { value = 5 } });
+
+        Read.Rejected(read, "not_a_number", "$.properties.refund_amount");
     }
 
     [Fact]
