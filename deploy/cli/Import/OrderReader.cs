@@ -28,7 +28,14 @@ internal sealed class OrderReader(People people, IReadOnlyDictionary<string, dec
         var hasLines = rows.Any(row => row.Table.Has(Targets.Product));
         var lines = hasLines ? ReadLines(rows, state, faults) : CreditNote(rows, faults);
         var refunds = rows.Where(row => row[Targets.Event] == OrderState.Refund).ToArray();
-        var sold = lines.Where(line => line.Quantity > 0 && !refunds.Contains(line.Row)).ToArray();
+        var paid = rows.Number("total", faults) - (rows.Amount("shipping", faults) ?? 0);
+        bool IsSold(ShopLine line) => line.Quantity > 0 && !refunds.Contains(line.Row);
+        if (HasPricesOfWholeLines(rows, [.. lines.Where(IsSold)], paid))
+        {
+            lines = [.. lines.Select(line => line with { Amount = Math.Sign(line.Quantity) * line.Price })];
+        }
+
+        var sold = lines.Where(IsSold).ToArray();
         ShopLine[] returned =
         [
             .. lines.Where(line => line.Quantity < 0 || refunds.Contains(line.Row) || state.IsReturned(line.Row))
@@ -42,13 +49,6 @@ internal sealed class OrderReader(People people, IReadOnlyDictionary<string, dec
         {
             // Goods may be taken back for less than they cost.
             returned = [.. returned.Select(line => line with { Amount = line.Amount * refunded.Value / worth })];
-        }
-
-        var paid = rows.Number("total", faults) - (rows.Amount("shipping", faults) ?? 0);
-        if (paid > 0 && paid < sold.Sum(line => line.Amount) && paid == sold.Sum(line => line.Price))
-        {
-            // What is called the price is that of all pieces.
-            sold = [.. sold.Select(line => line with { Amount = line.Price })];
         }
 
         var discount = Discounts.OfOrder(rows, sold, paid, faults);
@@ -80,6 +80,11 @@ internal sealed class OrderReader(People people, IReadOnlyDictionary<string, dec
             Tax = rows.Amount("tax", faults) ?? Sum(rows, "lineTax", faults),
         };
     }
+
+    // What is called the price is that of all pieces if the total says so, and no discount explains that total.
+    private static bool HasPricesOfWholeLines(IReadOnlyList<Record> rows, ShopLine[] sold, decimal? paid) =>
+        paid > 0 && paid == sold.Sum(line => line.Price) && sold.Sum(line => line.Amount) - paid is > 0 and var gap
+        && Discounts.OfOrder(rows, sold, paid, new Faults()) != gap;
 
     private ShopLine[] ReadLines(IReadOnlyList<Record> rows, OrderState state, Faults faults)
     {

@@ -50,6 +50,10 @@ public sealed class ContradictingColumnTests : IDisposable
         101,2026-03-15,ann@example.com,MUG,2,20.00,20.00
         102,2026-03-16,bob@example.com,MUG,3,30.00,30.00
         """, 2, 50, 0, 0)]
+    [InlineData("""
+        Order ID,Date,Email,SKU,Quantity,Price,Order Total,Qty Refunded
+        101,2026-03-15,ann@example.com,MUG,2,20.00,20.00,1
+        """, 1, 20, 1, 10)]
     // A coupon that only the total shows.
     [InlineData("""
         Order ID,Date,Email,SKU,Quantity,Price,Coupon Code,Shipping Cost,Order Total
@@ -62,6 +66,21 @@ public sealed class ContradictingColumnTests : IDisposable
         Assert.Equal(
             (sales, revenue, refunds, refunded, 0),
             (report.Sales, report.Revenue, report.Refunds, report.Refunded, report.Rejected));
+    }
+
+    [Theory]
+    [InlineData("Discount", "10.00")]
+    [InlineData("Coupon Code", "TWOFORONE")]
+    public void Two_for_the_price_of_one_keep_their_price(string column, string value)
+    {
+        var history = _files.Read($"""
+            Order ID,Date,Email,SKU,Quantity,Price,{column},Order Total
+            101,2026-03-15,ann@example.com,MUG,2,10.00,{value},10.00
+            """);
+
+        var order = Assert.Single(ShopFiles.Events(history, "Order Completed")).GetProperty("properties");
+        Assert.Equal(10, order.GetProperty("products")[0].GetProperty("price").GetDecimal());
+        Assert.Equal(10, order.GetProperty("discount").GetDecimal());
     }
 
     [Theory]
