@@ -23,14 +23,17 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
     public async Task<int> CountAsync(long after, int limit, CancellationToken cancellation)
     {
         const string Sql = """
-            select labels.position, labels.payment_id, labels.fraud, labels.source, labels.known_at, earlier, before,
-                   before_at, before_source
+            select labels.position, labels.payment_id, labels.fraud, labels.known_at, earlier, before,
+                   before_at, coalesce(labels.known_at < newest_at, false) as is_outdated
             from labels
             cross join lateral (
-                select count(*)::int as earlier from labels other
-                where other.payment_id = labels.payment_id and other.counted) as counts
+                select (count(*) filter (where other.counted))::int as earlier,
+                       max(other.known_at) filter (
+                           where other.position < labels.position and other.source <> 'maturity') as newest_at
+                from labels other
+                where other.payment_id = labels.payment_id) as counts
             left join lateral (
-                select other.fraud as before, other.known_at as before_at, other.source as before_source
+                select other.fraud as before, other.known_at as before_at
                 from labels other
                 where other.payment_id = labels.payment_id and other.counted
                 order by other.position desc
@@ -80,7 +83,7 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
         NpgsqlConnection connection, IReadOnlyList<PaymentAttempted> payments, CancellationToken cancellation)
     {
         const string Sql = """
-            select position, payment_id, fraud, source, known_at, 0 as earlier
+            select position, payment_id, fraud, known_at, 0 as earlier
             from labels
             where payment_id = any(@ids) and counted
             order by position
@@ -99,15 +102,9 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
         foreach (var row in rows)
         {
             var next = last.TryGetValue(row.PaymentId, out var before)
-                ? row with
-                {
-                    Earlier = before.Earlier + 1,
-                    Before = before.Fraud,
-                    BeforeAt = before.KnownAt,
-                    BeforeSource = before.Source,
-                }
+                ? row with { Earlier = before.Earlier + 1, Before = before.Fraud, BeforeAt = before.KnownAt }
                 : row;
-            if (next.Before != next.Fraud && !IsOutdated(next))
+            if (next.Before != next.Fraud && !next.IsOutdated)
             {
                 news.Add(next);
                 last[row.PaymentId] = next;
@@ -116,10 +113,6 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
 
         return [.. news];
     }
-
-    // A late file may hold what somebody has corrected since; silence is no correction.
-    private static bool IsOutdated(Row label) =>
-        label.BeforeSource is not (null or "maturity") && label.KnownAt < label.BeforeAt;
 
     private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] MessagesOf(
         IEnumerable<PaymentAttempted> payments, IEnumerable<Row> labels)
@@ -167,9 +160,6 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
 
         public required bool Fraud { get; init; }
 
-        /// <summary>Who said so: dispute, analyst, or maturity.</summary>
-        public required string Source { get; init; }
-
         public required DateTimeOffset KnownAt { get; init; }
 
         /// <summary>How many verdicts on the payment counted before.</summary>
@@ -180,6 +170,7 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
 
         public DateTimeOffset? BeforeAt { get; init; }
 
-        public string? BeforeSource { get; init; }
+        /// <summary>A newer verdict arrived before this one, as with a late file; silence is no verdict.</summary>
+        public bool IsOutdated { get; init; }
     }
 }

@@ -178,24 +178,27 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         Assert.Equal([1, 0, 1], counts);
     }
 
-    [Fact]
-    public async Task What_was_known_before_an_acquittal_takes_it_back_no_more()
+    [Theory]
+    [InlineData("late", false, new[] { 3, 2 })]
+    [InlineData("acquitted-twice", false, new[] { 1, 3, 2 })]
+    [InlineData("confirmed-twice", true, new[] { 1, 3, 2 })]
+    public async Task The_newest_verdict_stands_when_an_older_one_arrives_late(string who, bool fraud, int[] minutes)
     {
-        await Decisions.DecideAsync(Payment("late", 0), Arrival.Request, CancellationToken.None);
-        foreach (var (at, fraud) in new[] { (2, false), (1, true) })
+        await Decisions.DecideAsync(Payment(who, 0), Arrival.Request, CancellationToken.None);
+        foreach (var at in minutes)
         {
             await PostAsync(new LabelRequest
             {
-                PaymentId = "late-0", Fraud = fraud, KnownAt = Payment("late", at).AttemptedAt,
+                PaymentId = $"{who}-0", Fraud = at == 2 ? !fraud : fraud, KnownAt = Payment(who, at).AttemptedAt,
             });
-            await CountedAsync("late-0");
+            await CountedAsync($"{who}-0");
         }
 
         var next = await Decisions.DecideAsync(
-            Payment("late", 0) with { PaymentId = "late-next", AttemptedAt = _now.AddMinutes(3) },
+            Payment(who, 0) with { PaymentId = $"{who}-next", AttemptedAt = _now.AddMinutes(4) },
             Arrival.Request,
             CancellationToken.None);
-        Assert.Equal(0, next.Vector["card_frauds_30d"]);
+        Assert.Equal(fraud ? 1 : 0, next.Vector["card_frauds_30d"]);
     }
 
     [Fact]
