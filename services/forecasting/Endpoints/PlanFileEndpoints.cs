@@ -22,7 +22,7 @@ internal static class PlanFileEndpoints
         Map("prices", PutPrices, nameof(PutPrices), "Planned list prices as CSV: productId, firstDay, price, as people "
             + "write it (12.99). A line replaces the price of the same product and day.");
         Map("supply", PutSupplies, nameof(PutSupplies), "How products are bought, as CSV: productId, and optionally "
-            + $"{string.Join(", ", SupplyFile.Others)}. A line replaces the terms of its product.");
+            + $"{string.Join(", ", SupplyFile.Others)}. Terms without a column stay as they are.");
 
         void Map(string what, Delegate handler, string name, string summary) => app.MapPut($"/v1/{what}", handler)
             .WithName(name)

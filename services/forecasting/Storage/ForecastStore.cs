@@ -115,26 +115,22 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
     }
 
     /// <summary>Asks for a run; one that waits or is at work already is that run.</summary>
-    public async Task<ForecastRun> RequestRunAsync(CancellationToken cancellation)
-    {
-        const string Sql = """
-            insert into forecast_runs (state) values ('queued') on conflict do nothing;
-            select * from forecast_runs where state in ('queued', 'running');
-            """;
-
-        return await database.QuerySingleAsync<ForecastRun>(Sql, null, cancellation);
-    }
+    public Task<ForecastRun> RequestRunAsync(CancellationToken cancellation) => QueueAsync(again: false, cancellation);
 
     /// <summary>Has all products forecast again with what is known now; after a run that is at work already.</summary>
-    public async Task RequestFreshRunAsync(CancellationToken cancellation)
+    public Task RequestFreshRunAsync(CancellationToken cancellation) => QueueAsync(again: true, cancellation);
+
+    // One statement, so that a run that ends meanwhile takes no request with it.
+    private Task<ForecastRun> QueueAsync(bool again, CancellationToken cancellation)
     {
-        // The update does not see the row that is added at the same time.
         const string Sql = """
-            with added as (insert into forecast_runs (state) values ('queued') on conflict do nothing)
-            update forecast_runs set again = true where state in ('queued', 'running')
+            insert into forecast_runs (state) values ('queued')
+            on conflict ((true)) where state in ('queued', 'running')
+            do update set again = forecast_runs.again or @again
+            returning *
             """;
 
-        await database.ExecuteAsync(Sql, null, cancellation);
+        return database.QuerySingleAsync<ForecastRun>(Sql, new { again }, cancellation);
     }
 
     /// <summary>The newest runs, newest first.</summary>

@@ -1,0 +1,32 @@
+using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Storage;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Forecasting;
+
+/// <summary>Requests for a run that meet the end of another.</summary>
+public sealed class RunRequestTests(Backends backends) : IClassFixture<Backends>
+{
+    [Fact]
+    public async Task A_request_is_answered_though_the_run_ends_at_that_moment()
+    {
+        const string EndAtOnce = """
+            create function end_runs() returns trigger language plpgsql as $$
+            begin
+                update forecast_runs set state = 'succeeded', finished_at = now() where state <> 'succeeded';
+                return null;
+            end $$;
+            create trigger end_runs after insert on forecast_runs execute function end_runs();
+            """;
+        await using var shop = await RunningForecasting.StartAsync(backends);
+        var services = shop.Service.Services;
+        await services.GetRequiredService<NpgsqlDataSource>().ExecuteAsync(EndAtOnce, null, CancellationToken.None);
+
+        var run = await services.GetRequiredService<ForecastStore>().RequestRunAsync(CancellationToken.None);
+
+        Assert.Equal(1, await shop.CountAsync($"forecast_runs where run_id = {run.RunId}"));
+    }
+}
