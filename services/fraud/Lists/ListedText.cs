@@ -23,7 +23,7 @@ internal static class ListedText
         {
             "card" => IsStartOfCard(value) ? null : personal.Card(value)?.Hash,
             "ip" => personal.Ip(value)?.Hash,
-            "ip_network" => IsOtherNetwork(value) ? null : personal.Ip(value.Split('/')[0])?.Derived,
+            "ip_network" => IsLargerNetwork(value) ? null : personal.Ip(value.Split('/')[0])?.Derived,
             "email" => personal.Email(value)?.Hash,
             "billing_address" or "shipping_address" => personal.Address(value)?.Hash,
             _ => Plain(entity, value),
@@ -83,8 +83,9 @@ internal static class ListedText
     }
 
     // Payments carry the network of 256 addresses, of IPv6 that of a site.
-    private static bool IsOtherNetwork(string value) =>
-        value.Split('/') is [var address, var size] && size != (address.Contains(':') ? "48" : "24");
+    private static bool IsLargerNetwork(string value) =>
+        value.Split('/') is [var address, var size] && int.TryParse(size, out var bits)
+        && bits < (address.Contains(':') ? 48 : 24);
 
     // A processor names no card by so few digits.
     private static bool IsStartOfCard(string value) =>

@@ -13,7 +13,7 @@ namespace Ecom.Fraud.Payments;
 /// </remarks>
 internal static class PaymentVector
 {
-    public const string AmountOverMean = "amount_over_customer_mean";
+    public const string AmountOverHabit = "amount_over_customer_habit";
     public const string CardCountryDiffers = "card_country_differs_from_ip";
     public const string BillingCountryDiffers = "billing_country_differs_from_card";
     public const string ShippingCountryDiffers = "shipping_country_differs_from_billing";

@@ -161,19 +161,19 @@ internal static class DefaultRules
         ["address_cards_7d"] = Rule(
             $"address_cards_7d_with_this >= 3 and amount >= {DearAmount * euro}"
             + $" and {GoodsElsewhere} and {Stranger}", 0.6,
-            "New customer: expensive goods go to a postal address for which {value} cards were tried within 7 days.",
+            "New customer: expensive goods go to one postal address for which {value} cards were tried in 7 days.",
             RuleAction.Review),
     };
 
     private static Dictionary<string, RuleOptions> OfThePayment(long euro) => new()
     {
-        ["amount_unusual"] = Rule($"{PaymentVector.AmountOverMean} >= 5 and customer_payments_365d >= 3", 0.4,
+        ["amount_unusual"] = Rule($"{PaymentVector.AmountOverHabit} >= 5 and customer_payments_365d >= 3", 0.4,
             "The amount is {value} times what the customer usually pays."),
         // Who buys clothes sends half of them back.
         ["refund_abuse"] = Rule("customer_refunds_365d >= 3 and customer_refund_share_365d >= 0.9", 0.5,
             "{value} refunds within a year: the customer returned nearly everything.", RuleAction.Review),
         ["account_takeover"] = Rule(
-            $"{PaymentVector.AmountOverMean} >= 3 and customer_payments_365d >= 3 and device_is_new_to_customer >= 1"
+            $"{PaymentVector.AmountOverHabit} >= 3 and customer_payments_365d >= 3 and device_is_new_to_customer >= 1"
             + $" and {GoodsElsewhere}", 0.6,
             "On a new device the account pays {value} times its usual amount, and the goods go to another address than "
             + "the bill.", RuleAction.Review),

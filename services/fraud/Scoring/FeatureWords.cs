@@ -110,7 +110,8 @@ internal static partial class FeatureWords
     // What an amount is compared with.
     private static readonly Dictionary<string, string> _habits = new(StringComparer.Ordinal)
     {
-        ["amount_over_customer_mean"] = "what this customer usually pays",
+        ["amount_over_customer_habit"] = "what this customer usually pays",
+        ["amount_over_customer_mean"] = "the mean of this customer's earlier attempts",
         ["amount_over_customer_mean_30d"] = "what this customer paid in the last 30 days",
         ["amount_over_customer_mean_before_14d"] = "what this customer paid before the last 14 days",
         ["amount_over_customer_max"] = "the most that this customer ever paid",

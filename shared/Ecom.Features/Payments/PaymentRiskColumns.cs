@@ -62,8 +62,10 @@ public static partial class PaymentRisk
         var firstOrder = Customer("customer_since_first_order_365d");
         yield return OfCustomer("customer_mean_amount_365d", (in memory) =>
             Share(memory.Read(allAmount), memory.Read(all), double.NaN));
-        var (year, day) = (PaidIn("365d"), PaidIn("1d"));
         yield return OfCustomer("amount_over_customer_mean", (in memory) =>
+            Share(memory.Amount * memory.Read(all), memory.Read(allAmount), double.NaN));
+        var (year, day) = (PaidIn("365d"), PaidIn("1d"));
+        yield return OfCustomer("amount_over_customer_habit", (in memory) =>
             memory.Amount / UsualAmount(year(memory), day(memory)));
         yield return OfCustomer("amount_over_customer_mean_30d", (in memory) =>
             Share(memory.Amount * memory.Read(month), memory.Read(monthAmount), double.NaN));

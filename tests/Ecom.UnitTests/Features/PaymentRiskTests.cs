@@ -68,8 +68,11 @@ public sealed class PaymentRiskTests
             Payment(7) with { AtMs = At(0), Amount = 90_000 },
         ])[^1];
 
-        Assert.Equal(90, vector[PaymentRisk.Names.Index().Single(pair => pair.Item == "amount_over_customer_mean")
-            .Index]);
+        var values = PaymentRisk.Names.Zip(vector).ToDictionary();
+
+        // Stored models and rules know the mean of all attempts by this name.
+        Assert.Equal(90_000 / (303_000 / 6.0), values["amount_over_customer_mean"], precision: 9);
+        Assert.Equal(90, values["amount_over_customer_habit"]);
     }
 
     [Fact]

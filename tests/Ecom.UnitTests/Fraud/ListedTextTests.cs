@@ -20,6 +20,8 @@ public sealed class ListedTextTests
     [InlineData("device", "zoé", "zoe\u0301")]
     [InlineData("ip", "203.0.113.5", " 203.0.113.5")]
     [InlineData("ip_network", "203.0.113.0/24", " 203.0.113.9/24 ")]
+    [InlineData("ip_network", "203.0.113.0/24", "203.0.113.9/32")]
+    [InlineData("ip_network", "2001:db8::/48", "2001:db8::/64")]
     [InlineData("billing_address", "1 High Street", " 1 High Street ")]
     [InlineData("ip_country", "GB", "uk ")]
     [InlineData("currency", "GBP", "gbp")]
