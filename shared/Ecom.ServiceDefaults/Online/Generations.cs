@@ -16,6 +16,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     // A generation is filled later than this after it was begun: by then every writer knows it.
     private static readonly TimeSpan _oldAfter = TimeSpan.FromSeconds(3);
 
+    private readonly Lock _replacing = new();
     private volatile View? _view;
 
     /// <summary>Numbers of the generations that are written, the active one, which is read, first.</summary>
@@ -35,7 +36,14 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         var active = known.Single(generation => generation.State == "active");
         var building = known.SingleOrDefault(generation => generation.State == "building");
         int[] written = building is null ? [active.Number] : [active.Number, building.Number];
-        _view = new View(began, active, written, building);
+        lock (_replacing)
+        {
+            // A slow read must not bring back the generation that a later one saw retired.
+            if (_view is null || _view.ReadAt <= began)
+            {
+                _view = new View(began, active, written, building);
+            }
+        }
     }
 
     /// <summary>Reads them again if the last reading is older than three seconds.</summary>

@@ -24,7 +24,7 @@ public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
         await using var service = await StartAsync(database);
         var name = new NpgsqlConnectionStringBuilder(database.ConnectionString).Database;
 
-        // Committed first: who connects again before that may still write.
+        // Committed first: whoever connects again before that may still write.
         await ExecuteAsync(database, $"alter database \"{name}\" set default_transaction_read_only = on");
         await ExecuteAsync(database, """
             select pg_terminate_backend(pid) from pg_stat_activity

@@ -1,0 +1,29 @@
+using Ecom.ServiceDefaults.Online;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Fraud;
+
+/// <summary>Reads of the generations that overtake each other.</summary>
+public sealed class GenerationReadingTests(FraudFixture fixture) : IClassFixture<FraudFixture>
+{
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(3, false)]
+    public async Task What_was_read_stands_unless_the_next_read_began_later(long began, bool stands)
+    {
+        await using var database = NpgsqlDataSource.Create(fixture.Database.ConnectionString);
+        var generations = new Generations(database, new Ticks(new([2, began])));
+        await generations.RefreshAsync(CancellationToken.None);
+        var first = generations.Active;
+
+        await generations.RefreshAsync(CancellationToken.None);
+
+        Assert.Equal(stands, ReferenceEquals(first, generations.Active));
+    }
+
+    private sealed class Ticks(Queue<long> ticks) : TimeProvider
+    {
+        public override long GetTimestamp() => ticks.Dequeue();
+    }
+}
