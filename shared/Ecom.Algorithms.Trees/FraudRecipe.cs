@@ -20,6 +20,10 @@ public sealed record FraudRecipe
     private const double OperationsOfTree = 400;
     private const double OperationsOfPair = 1_700;
 
+    // Genuine payments that each model of trees sees: so many for each fraud, and enough to hold rare ways of buying.
+    private const int GenuinePerFraud = 10;
+    private const int LeastGenuine = 40_000;
+
     /// <summary>Boosted trees; null for a logistic regression.</summary>
     public GradientBoostingOptions? Trees { get; init; } = new()
     {
@@ -56,7 +60,7 @@ public sealed record FraudRecipe
     /// <summary>Threads, at least 1; they never change a model. Default 1.</summary>
     public int Threads { get; init; } = 1;
 
-    /// <summary>What <see cref="Fit"/> takes besides the table.</summary>
+    /// <summary>What <see cref="Fit"/> takes besides the table, at most: less where frauds are rare.</summary>
     /// <param name="rows">Payments.</param>
     /// <param name="features">Values of a vector.</param>
     public TrainingCost CostOf(int rows, int features)
@@ -135,8 +139,9 @@ public sealed record FraudRecipe
         var labels = table.LabelsAt(rows, knownMs);
         if (Trees is { } boosting)
         {
-            return GradientBoosting.Fit(
-                table.Rows(rows), table.Width, labels, boosting with { Seed = Seed, Threads = Threads }, cancellation);
+            var genuine = Math.Max(LeastGenuine, GenuinePerFraud * labels.AsSpan().Count(true));
+            boosting = boosting with { MostNegatives = genuine, Seed = Seed, Threads = Threads };
+            return GradientBoosting.Fit(table.Rows(rows), table.Width, labels, boosting, cancellation);
         }
 
         var first = FirstForTerms(labels);

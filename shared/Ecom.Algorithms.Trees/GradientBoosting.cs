@@ -36,9 +36,10 @@ public static class GradientBoosting
             throw new ArgumentException("Both classes must occur.", nameof(labels));
         }
 
-        var table = new TrainingTable(rows, features, row => labels[row] ? 1 : 0, labels.Length);
+        var all = new TrainingTable(rows, features, row => labels[row] ? 1 : 0, labels.Length);
         return MeanOf(options, one =>
         {
+            var table = all.WithFewerNegatives(one.MostNegatives, one.Seed);
             var chosen = Choose<LightGbmBinaryTrainer.Options, BinaryPredictionTransformer<BinaryModel>, BinaryModel>(
                 one, table, TrainingTable.IsPositive);
             chosen.Sigmoid = 1;

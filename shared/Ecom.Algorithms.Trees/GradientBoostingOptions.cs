@@ -39,6 +39,12 @@ public sealed record GradientBoostingOptions
     /// </summary>
     public int Models { get; init; } = 1;
 
+    /// <summary>
+    /// Of classes: the most negative rows that each model sees, besides all positive ones. Margins stay those of all
+    /// rows. At least 1. Default: all.
+    /// </summary>
+    public int MostNegatives { get; init; } = int.MaxValue;
+
     /// <summary>Seed of the samples of rows and columns. Default 1.</summary>
     public int Seed { get; init; } = 1;
 

@@ -65,6 +65,35 @@ internal sealed class TrainingTable
     /// <summary>At least 1: a tree that sees a share of the features sees more of the columns.</summary>
     public double ColumnsPerFeature => 1 + ((double)_repeated.Length / _features);
 
+    // What is added to each margin.
+    private double Correction { get; init; }
+
+    /// <summary>All positive rows and a sample of the others; this table if it has no more of them.</summary>
+    /// <remarks>Keeping a share of the negatives divides all odds by that share, which the margins undo.</remarks>
+    public TrainingTable WithFewerNegatives(int most, int seed)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(most);
+        var isPositive = Enumerable.Range(0, _count).ToLookup(row => _amountOf(row) > 0);
+        int[] negatives = [.. isPositive[false]];
+        if (negatives.Length <= most)
+        {
+            return this;
+        }
+
+        new Random(seed).Shuffle(negatives);
+        int[] kept = [.. isPositive[true].Concat(negatives.Take(most)).Order()];
+        var rows = new float[kept.Length * _features];
+        foreach (var (at, row) in kept.Index())
+        {
+            _rows.Slice(row * _features, _features).CopyTo(rows.AsMemory(at * _features));
+        }
+
+        return new TrainingTable(rows, _features, at => _amountOf(kept[at]), kept.Length)
+        {
+            Correction = Math.Log((double)most / negatives.Length),
+        };
+    }
+
     /// <summary>Grows trees.</summary>
     /// <param name="trainer">Makes what grows them.</param>
     /// <param name="treesOf">Where they are in what it made.</param>
@@ -85,7 +114,7 @@ internal sealed class TrainingTable
         var grown = treesOf(FitAlone(trainer(context), lines));
         var trees = grown.Trees.Zip(grown.TreeWeights, NodesOf).ToList();
         Expect(trees);
-        return new TreeEnsemble(_features, grown.Bias, trees);
+        return new TreeEnsemble(_features, grown.Bias + Correction, trees);
     }
 
     private static TFitted FitAlone<TFitted>(IEstimator<TFitted> trainer, IDataView lines)

@@ -34,6 +34,22 @@ public sealed class GradientBoostingTests
         Assert.Equal(0, model.BaseMargin, 6);
     }
 
+    [Fact]
+    public void A_sample_of_the_negatives_gives_the_odds_of_all_rows()
+    {
+        // One in a hundred of the first half is positive, one in ten of the second.
+        float[] rows = [.. Enumerable.Range(0, 20_000).Select(row => row < 10_000 ? 1f : 2f)];
+        bool[] labels = [.. rows.Select((value, row) => row % (value == 1 ? 100 : 10) == 0)];
+        var options = new GradientBoostingOptions { Trees = 20, LearningRate = 0.5, MostNegatives = 2_000 };
+        double MarginOf(float value, int seed) =>
+            GradientBoosting.Fit(rows, 1, labels, options with { Seed = seed }).Margin([value]);
+
+        Assert.Equal(Math.Log(1 / 99.0), MarginOf(1, seed: 1), tolerance: 0.1);
+        Assert.Equal(Math.Log(1 / 9.0), MarginOf(2, seed: 1), tolerance: 0.1);
+        Assert.Equal(MarginOf(1, seed: 1), MarginOf(1, seed: 1));
+        Assert.NotEqual(MarginOf(1, seed: 1), MarginOf(1, seed: 2));
+    }
+
     [Theory]
     [InlineData(399, true)]
     [InlineData(1, false)]
