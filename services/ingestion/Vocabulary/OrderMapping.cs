@@ -73,8 +73,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
 
         var orderId = properties.Id("order_id");
         var unpriced = orderId is null ? null : new HashSet<string>(StringComparer.Ordinal);
-        var amount = OrderTotal.IsStated(properties) ? null
-            : Array.Find(_amounts, name => !properties.Lacks(name) && properties.Describing.Number(name) != 0);
+        var amount = OrderTotal.IsStated(properties) ? null : Array.Find(_amounts, name => IsAmount(properties, name));
         var hasAmount = amount is not null || OrderTotal.IsStated(properties);
         var hasLines = ReturnsGoods(properties, hasAmount);
         var lines = hasLines ? orderLines.Read(properties, currency, unpriced) : ReadLines.None(0);
@@ -141,6 +140,11 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             BusinessId = orderId,
         };
     }
+
+    // One that can't be read is left out where goods say what went back; else it counts, and the refund is rejected.
+    private static bool IsAmount(Fields properties, string name) => properties.Describing.Number(name) is { } amount
+        ? amount > 0
+        : !properties.Lacks(name) && OrderLines.Find(properties) is not { Count: > 0 };
 
     // Next to an amount, a product that is merely named says what the money is for: 5.00 for a scratched mug.
     private static bool ReturnsGoods(Fields properties, bool hasAmount)

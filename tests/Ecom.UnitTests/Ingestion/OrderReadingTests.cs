@@ -239,6 +239,7 @@ public sealed class OrderReadingTests
     [InlineData("""  "amount":5,"product_id":"mug"  """, 500, 0)]
     [InlineData("""  "total":5,"items":[{"sku":"mug"}]  """, 500, 0)]
     [InlineData("""  "total":12,"items":[{"sku":"mug","price":10}]  """, 1200, 1)]
+    [InlineData("""  "amount":"partial","products":[{"sku":"mug","price":10}]  """, 1000, 1)]
     public void A_refund_is_what_its_sender_says_under_whatever_usual_name(string said, long total, int lines)
     {
         var refund = Read.Message<OrderRefunded>(Read.Json($$"""
