@@ -35,6 +35,7 @@ internal sealed class Backtest(NamedRule rule)
     private readonly Dictionary<RuleSet, RuleSet> _changed = [];
     private readonly Dictionary<(FraudDecision From, FraudDecision To), DecisionChange> _changes = [];
     private readonly List<BacktestSample> _samples = [];
+    private readonly Dictionary<string, long> _notStored = [];
     private LabelCounts _then = new();
     private LabelCounts _now = new();
     private long _payments;
@@ -52,6 +53,7 @@ internal sealed class Backtest(NamedRule rule)
     {
         var holds = _condition.Holds(RuleSchema.SlotsOf(payment.Facts).ViewFor(_condition));
         _payments++;
+        CountNotStored(payment.Facts);
         _then = _then.With(payment.FraudThen, holds);
         _now = _now.With(payment.FraudNow, holds);
         if (holds)
@@ -92,8 +94,20 @@ internal sealed class Backtest(NamedRule rule)
         KnownNow = _now,
         Changes = [.. _changes.Values.OrderBy(change => change.From).ThenBy(change => change.To)],
         WithoutRules = _withoutSet,
+        NotStored = _notStored,
         Samples = _samples,
     };
+
+    private void CountNotStored(PaymentFacts facts)
+    {
+        foreach (var name in _condition.Features)
+        {
+            if (!facts.Vector.ContainsKey(name) && RuleSchema.IsOfVector(name))
+            {
+                _notStored[name] = _notStored.GetValueOrDefault(name) + 1;
+            }
+        }
+    }
 
     // The rules of that time, with this version in place of the one that was active, or in addition; the model said
     // what it said.

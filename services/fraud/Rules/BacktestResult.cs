@@ -24,6 +24,12 @@ internal sealed record BacktestResult
     /// <summary>Payments whose rules of that time were not kept: they have no part in the changes.</summary>
     public required long WithoutRules { get; init; }
 
+    /// <summary>
+    /// Features of the rule that didn't exist yet when some payments were decided, with the number of those payments.
+    /// No condition on such a feature holds for them.
+    /// </summary>
+    public IReadOnlyDictionary<string, long> NotStored { get; init; } = new Dictionary<string, long>();
+
     /// <summary>The first payments that it holds for or that would have been decided otherwise.</summary>
     public required IReadOnlyList<BacktestSample> Samples { get; init; }
 }

@@ -33,6 +33,10 @@ internal static class RuleSchema
         ]));
     }
 
+    /// <summary>Whether a feature is stored in a payment's vector; texts and the model's opinion are not.</summary>
+    public static bool IsOfVector(string name) =>
+        name is not (ModelScore or ModelAnomaly) && !PaymentFacts.TextNames.Contains(name);
+
     /// <summary>Facts in the slots of the schema.</summary>
     public static FactSlots SlotsOf(PaymentFacts facts) => SlotsOf(facts, Language.Schema);
 

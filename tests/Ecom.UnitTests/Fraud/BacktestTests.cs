@@ -47,6 +47,22 @@ public sealed class BacktestTests
         Assert.Equal(1, result.KnownNow.Unlabelled);
     }
 
+    [Fact]
+    public void Features_that_were_not_stored_yet_are_named_but_not_those_that_were_unknown()
+    {
+        var test = new Backtest(Named(
+            "odd", 1, "amount_over_customer_habit >= 5 and amount > 1 or model_score > 0.9 or currency == \"EUR\"",
+            RuleAction.Review));
+        var old = Payment("a", 50, FraudDecision.Allow);
+        var ofNewCustomer = new Dictionary<string, double?> { ["amount"] = 50, ["amount_over_customer_habit"] = null };
+
+        test.Add(old, _ofThen);
+        test.Add(old with { PaymentId = "b" }, _ofThen);
+        test.Add(old with { PaymentId = "c", Facts = new PaymentFacts { Vector = ofNewCustomer } }, _ofThen);
+
+        Assert.Equal(KeyValuePair.Create("amount_over_customer_habit", 2L), Assert.Single(test.ToResult().NotStored));
+    }
+
     private static NamedRule Named(string code, int version, string when, RuleAction action) => new()
     {
         Code = code,
