@@ -159,7 +159,7 @@ internal abstract class FraudTrainer : Trainer
         try
         {
             return recipe.Fit(
-                table, asOfMs, stage => run.Progress.Report(share, $"{name}: {stage}"), run.Cancellation);
+                table, asOfMs, stage => run.Progress.Report(share, $"{stage} ({name})"), run.Cancellation);
         }
         catch (FraudDataException few)
         {
