@@ -117,7 +117,8 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         // Together: the start script is replaced by the Erlang machine, which then gets our signals itself.
         ["RABBITMQ_ALLOW_INPUT"] = "1",
         ["RABBITMQ_SERVER_START_ARGS"] = "-noinput",
-        // No busy waiting of schedulers: the machine has other work.
+        // Schedulers neither spin nor wait for a core of their own: the machine has other work.
+        ["RABBITMQ_SCHEDULER_BIND_TYPE"] = "u",
         ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] =
             "+sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1}",
     };
