@@ -25,7 +25,9 @@ internal static class DefaultRules
     private const string NoHousehold =
         "(coalesce(address_customers_30d_with_this, 1) <= 1 or shipping_address_differs_from_billing >= 1)";
 
-    private const string GoodsElsewhere = "shipping_address_differs_from_billing >= 1";
+    // Many shops send only the countries of bill and goods.
+    private const string GoodsElsewhere =
+        $"coalesce(shipping_address_differs_from_billing, {PaymentVector.ShippingCountryDiffers}) >= 1";
 
     // A new customer or a guest, with a card that was never used here.
     private const string Stranger = $"{PaymentVector.NewCustomer} >= 1 and card_payments_30d <= 0";
@@ -178,8 +180,8 @@ internal static class DefaultRules
             "On a new device the account pays {value} times its usual amount, and the goods go to another address than "
             + "the bill.", RuleAction.Review),
         ["card_abroad_goods_elsewhere"] = Rule(
-            $"amount >= {NotCheapAmount * euro} and {PaymentVector.CardCountryDiffers} >= 1 and {GoodsElsewhere}"
-            + $" and {Stranger}", 0.6,
+            $"(amount >= {NotCheapAmount * euro} or {PaymentVector.ShippingCountryDiffers} >= 1)"
+            + $" and {PaymentVector.CardCountryDiffers} >= 1 and {GoodsElsewhere} and {Stranger}", 0.6,
             "New customer: card from {card_country}, internet connection in {ip_country}, and the goods go to another "
             + "address than the bill.", RuleAction.Review),
         ["dear_goods_elsewhere"] = Rule($"amount >= {VeryDearAmount * euro} and {GoodsElsewhere} and {Stranger}", 0.5,

@@ -103,6 +103,24 @@ public sealed class RuleSetTests
         Assert.Equal(text, verdict.Reasons.Single(reason => reason.Code == code).Text);
     }
 
+    [Theory]
+    [InlineData("card_abroad_goods_elsewhere", 200, 1, 1)]
+    [InlineData("card_abroad_goods_elsewhere", 15_000, 1, 1)]
+    [InlineData("dear_goods_elsewhere", 40_000, 1, 0)]
+    [InlineData("account_takeover", 15_000, 0, 0)]
+    public void Goods_for_another_country_go_elsewhere_even_if_the_shop_sends_no_street_addresses(
+        string code, double amount, double isNew, double isCardAbroad)
+    {
+        Verdict Judge(double isOtherCountry) => ByDefault().Judge(Facts(
+            ("amount", amount), ("customer_is_new", isNew), ("card_payments_30d", 0),
+            ("customer_payments_365d", isNew == 1 ? 0 : 5), ("amount_over_customer_habit", isNew == 1 ? null : 4),
+            ("device_is_new_to_customer", 1), ("card_country_differs_from_ip", isCardAbroad),
+            ("shipping_country_differs_from_billing", isOtherCountry)));
+
+        Assert.Equal((FraudDecision.Review, code), (Judge(1).Decision, Judge(1).Reasons[0].Code));
+        Assert.Equal(FraudDecision.Allow, Judge(0).Decision);
+    }
+
     [Fact]
     public void A_zero_without_sign_is_what_reasons_say_since_storage_knows_no_other()
     {
