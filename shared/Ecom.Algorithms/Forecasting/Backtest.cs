@@ -43,7 +43,7 @@ public static class Backtest
         var count = errors.Count * options.Horizon;
         var (scale, squaredScale) = Scale(series[..Math.Max(0, last)], options.Season);
         var rows = errors.ToArray();
-        var (within80, within95) = Coverage(rows);
+        var (within80, within95) = Coverage(rows, series);
         return new BacktestResult
         {
             Method = method.Name,
@@ -75,7 +75,7 @@ public static class Backtest
     }
 
     // Older origins set the width for the newer ones and the other way round: neighbours overlap too much to be fair.
-    private static (double? Inner, double? Outer) Coverage(double[][] errors)
+    private static (double? Inner, double? Outer) Coverage(double[][] errors, ReadOnlySpan<double> series)
     {
         if (errors.Length < 2)
         {
@@ -83,7 +83,8 @@ public static class Backtest
         }
 
         var (older, newer) = (errors[..(errors.Length / 2)], errors[(errors.Length / 2)..]);
-        var (before, after) = (PredictionIntervals.Margins(older), PredictionIntervals.Margins(newer));
+        var before = PredictionIntervals.Margins(older, series[..^newer.Length]);
+        var after = PredictionIntervals.Margins(newer, series);
         var all = (double)errors.Length * errors[0].Length;
         return (
             (CountWithin(newer, before.Inner) + CountWithin(older, after.Inner)) / all,

@@ -3,65 +3,41 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>A forecast with its uncertainty; all arrays have one entry per period ahead.</summary>
-public sealed record DemandForecast
-{
-    /// <summary>Name of the method.</summary>
-    public required string Method { get; init; }
-
-    /// <summary>Expected values, at least 0.</summary>
-    public required double[] Point { get; init; }
-
-    /// <summary>Lower ends of the 80 % intervals, at least 0.</summary>
-    public required double[] Low80 { get; init; }
-
-    /// <summary>Upper ends of the 80 % intervals.</summary>
-    public required double[] High80 { get; init; }
-
-    /// <summary>Lower ends of the 95 % intervals, at least 0.</summary>
-    public required double[] Low95 { get; init; }
-
-    /// <summary>Upper ends of the 95 % intervals.</summary>
-    public required double[] High95 { get; init; }
-
-    /// <summary>The same with more or less demand in each period, as a known event brings it.</summary>
-    /// <param name="factors">One a period.</param>
-    public DemandForecast Times(double[] factors)
-    {
-        double[] Scaled(double[] values) => [.. values.Zip(factors, (value, factor) => value * factor)];
-        return this with
-        {
-            Point = Scaled(Point),
-            Low80 = Scaled(Low80),
-            High80 = Scaled(High80),
-            Low95 = Scaled(Low95),
-            High95 = Scaled(High95),
-        };
-    }
-}
-
-/// <summary>Intervals from how wrong the method was before, at the same distance: no distribution is assumed.</summary>
+/// <summary>Intervals from how wrong the method was before: no distribution is assumed.</summary>
 /// <remarks>
-/// <para>Source: split conformal prediction (Vovk, Gammerman and Shafer, "Algorithmic learning in a random world",
-/// 2005) on the errors of a rolling-origin back-test.</para>
-/// <para>Errors of up to three periods nearer and farther are pooled. With too few of them for a level the normal
-/// quantile of their size is used if it is wider. Margins never shrink with distance.</para>
+/// <para>Source: normalised conformal prediction (Papadopoulos, Gammerman and Vovk, 2008) on the errors of a
+/// rolling-origin back-test.</para>
+/// <para>Errors grow as a power of the distance, which is fitted. Divided by that, those of all distances are one pool.
+/// Margins follow the level: a product that sells twice as much as in the back-test errs by more.</para>
 /// </remarks>
 public static class PredictionIntervals
 {
-    private const int Pooled = 3;
     private const double Inner = 0.80;
     private const double Outer = 0.95;
 
-    // The largest errors are seldom among a few: from ten origins or fewer the outer interval is at least 1.9 times as
-    // wide as the inner one, from twice as many a quarter of that.
+    // A lower end that is cut at zero misses no period without demand, so the more of those, the lower the rank. The
+    // largest errors are seldom in a short past, so the outer rank is a little higher.
+    private const double InnerWithZeros = 0.77;
+    private const double OuterRank = 0.96;
+
+    // Neighbouring origins share most of their periods. Margins of ten or fewer are widened by so much, those of twice
+    // as many by a quarter of it.
     private const double FewOrigins = 10;
-    private const double MostWidening = 0.9;
+    private const double InnerWidening = 0.1;
+    private const double OuterWidening = 0.35;
+
+    // With few origins, errors are taken to grow as in a random walk. A small power is chance.
+    private const double UsualPower = 0.5;
+    private const double WeightOfUsualPower = 20;
+    private const double LeastPower = 0.15;
+
+    private const double MostChange = 2;
+    private const double LeastLevel = 0.02;
 
     /// <summary>Puts 80 % and 95 % intervals around a forecast.</summary>
-    /// <param name="point">Expected values; at most as many as the back-test had periods ahead.</param>
+    /// <param name="point">Expected values; as many as the back-test had periods ahead.</param>
     /// <param name="backtest">Past errors of the same method.</param>
-    /// <param name="history">The series; its spread is used when it was too short for any origin.</param>
+    /// <param name="history">The series of the back-test; its spread is used if that had no origin.</param>
     public static DemandForecast Around(double[] point, BacktestResult backtest, ReadOnlySpan<double> history)
     {
         ArgumentNullException.ThrowIfNull(point);
@@ -70,7 +46,9 @@ public static class PredictionIntervals
         double[] Width(double level) =>
             [.. point.Select(_ => NormalDistribution.Quantile((1 + level) / 2) * spread)];
 
-        var (inner, outer) = backtest.Errors.Length > 0 ? Margins(backtest.Errors) : (Width(Inner), Width(Outer));
+        var (inner, outer) = backtest.Errors.Length > 0
+            ? Margins(backtest.Errors, history, ChangeOfLevel(point, backtest.Errors, history))
+            : (Width(Inner), Width(Outer));
         return new DemandForecast
         {
             Method = backtest.Method,
@@ -84,39 +62,66 @@ public static class PredictionIntervals
 
     /// <summary>Half widths of the 80 % and the 95 % intervals, never shrinking with distance.</summary>
     /// <param name="errors">One row per origin, at least one.</param>
-    internal static (double[] Inner, double[] Outer) Margins(double[][] errors)
+    /// <param name="history">The series, up to the last period that the errors tell of.</param>
+    /// <param name="change">Today's forecast over those of the back-test.</param>
+    internal static (double[] Inner, double[] Outer) Margins(
+        double[][] errors, ReadOnlySpan<double> history, double change = 1)
     {
-        var (inner, outer) = (new double[errors[0].Length], new double[errors[0].Length]);
-        var leastOuter = 1 + (MostWidening * Math.Min(1, Math.Pow(FewOrigins / errors.Length, 2)));
-        for (var step = 0; step < inner.Length; step++)
+        var growth = GrowthOf(errors);
+        var pool = new double[errors.Length * growth.Length];
+        foreach (var (origin, row) in errors.Index())
         {
-            var (from, to) = (Math.Max(0, step - Pooled), Math.Min(inner.Length, step + Pooled + 1));
-            var pool = new double[errors.Length * (to - from)];
-            for (var origin = 0; origin < errors.Length; origin++)
-            {
-                var near = errors[origin].AsSpan(from, to - from);
-                TensorPrimitives.Abs(near, pool.AsSpan(origin * near.Length, near.Length));
-            }
-
-            Array.Sort(pool);
-            inner[step] = Math.Max(Margin(pool, Inner, errors.Length), step > 0 ? inner[step - 1] : 0);
-            outer[step] = Math.Max(
-                Math.Max(Margin(pool, Outer, errors.Length), leastOuter * inner[step]), step > 0 ? outer[step - 1] : 0);
+            TensorPrimitives.Divide(row, growth, pool.AsSpan(origin * row.Length, row.Length));
         }
 
-        return (inner, outer);
+        TensorPrimitives.Abs(pool, pool);
+        Array.Sort(pool);
+        var judged = history[^(errors.Length + growth.Length - 1)..];
+        var rank = double.Lerp(Inner, InnerWithZeros, (double)judged.Count(0) / judged.Length);
+        var few = Math.Min(1, Math.Pow(FewOrigins / errors.Length, 2));
+        var inner = Margin(pool, rank) * (1 + (InnerWidening * few)) * change;
+
+        // The largest errors come from single orders, whose size follows the level less.
+        var outer = Math.Max(inner, Margin(pool, OuterRank) * (1 + (OuterWidening * few)) * Math.Sqrt(change));
+        return ([.. growth.Select(step => step * inner)], [.. growth.Select(step => step * outer)]);
     }
 
-    // Errors of one origin, and of the next one, hang together: an origin counts as two errors.
-    private static double Margin(double[] sorted, double level, int origins)
+    // Usual error at each distance over that of the first: a line through the logarithms.
+    private static double[] GrowthOf(double[][] errors)
     {
-        var rank = (int)Math.Ceiling(sorted.Length * level * (1 + (0.5 / origins)));
-        return rank <= sorted.Length
+        double[] distances = [.. errors[0].Select((_, step) => Math.Log(step + 1))];
+        var (centre, weight) = (distances.Average(), WeightOfUsualPower / errors.Length);
+        var (together, apart) = (weight * UsualPower, weight);
+        foreach (var (step, distance) in distances.Index())
+        {
+            together += (distance - centre) * Math.Log(errors.Average(row => Math.Abs(row[step])) + 1e-9);
+            apart += (distance - centre) * (distance - centre);
+        }
+
+        var power = together / apart < LeastPower ? 0 : Math.Min(1, together / apart);
+        return [.. distances.Select(distance => Math.Exp(power * distance))];
+    }
+
+    private static double ChangeOfLevel(double[] point, double[][] errors, ReadOnlySpan<double> history)
+    {
+        var forecast = 0.0;
+        foreach (var (origin, row) in errors.Index())
+        {
+            var came = history.Slice(history.Length - row.Length - (errors.Length - 1 - origin), row.Length);
+            forecast += (TensorPrimitives.Sum(came) - row.Sum()) / (errors.Length * row.Length);
+        }
+
+        return Math.Clamp(
+            (point.Average() + LeastLevel) / (Math.Max(0, forecast) + LeastLevel), 1 / MostChange, MostChange);
+    }
+
+    // With too few errors for a level, the normal quantile of their size is taken if it is wider.
+    private static double Margin(double[] sorted, double level) =>
+        (int)Math.Ceiling((sorted.Length + 1) * level) is var rank && rank <= sorted.Length
             ? sorted[rank - 1]
             : Math.Max(sorted[^1], NormalDistribution.Quantile((1 + level) / 2) * RootMeanSquare(sorted));
-    }
 
-    private static double RootMeanSquare(double[] values) => Math.Sqrt(values.Average(value => value * value));
+    private static double RootMeanSquare(double[] values) => TensorPrimitives.Norm(values) / Math.Sqrt(values.Length);
 
     // Demand of a few pieces is at least as uncertain as a Poisson variable of its mean.
     private static double Spread(ReadOnlySpan<double> history)

@@ -148,6 +148,41 @@ public sealed class BacktestTests
     }
 
     [Fact]
+    public void Intervals_hold_as_well_one_period_ahead_as_six_where_errors_grow_with_distance()
+    {
+        const int Walks = 2_000;
+        var random = new Random(5);
+        var within = new double[6];
+        for (var walk = 0; walk < Walks; walk++)
+        {
+            var level = 1_000.0;
+            double[] series = [.. Enumerable.Range(0, 106).Select(_ => level += random.NextDouble() - 0.5)];
+            var forecast = MethodSelection.Choose(
+                [new SeasonalNaive(1)],
+                series.AsSpan(0, 100),
+                new BacktestOptions { Horizon = 6, Season = 1, Origins = 56 }).Forecast;
+            foreach (var (step, actual) in series[100..].Index())
+            {
+                within[step] += actual >= forecast.Low80[step] && actual <= forecast.High80[step] ? 1.0 / Walks : 0;
+            }
+        }
+
+        Assert.All(within, share => Assert.InRange(share, 0.76, 0.84));
+    }
+
+    [Fact]
+    public void Intervals_widen_with_demand_that_has_grown_since_the_back_test()
+    {
+        var random = new Random(8);
+        double[] series = [.. Enumerable.Range(0, 150).Select(_ => 10.0 + random.Next(10))];
+        var backtest = Backtest.Run(new RecentMean(1, 28), series, new BacktestOptions { Horizon = 1, Season = 1 });
+
+        double MarginAt(double level) => PredictionIntervals.Around([level], backtest, series).High80[0] - level;
+
+        Assert.Equal(1.5, MarginAt(21) / MarginAt(14), 0.01);
+    }
+
+    [Fact]
     public void No_methods_and_values_that_are_not_finite_are_refused()
     {
         var options = new BacktestOptions { Horizon = 1, Season = 1 };
