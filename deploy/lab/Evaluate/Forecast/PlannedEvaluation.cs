@@ -174,10 +174,13 @@ internal sealed class PlannedEvaluation(
             foreach (var planned in one.Planned)
             {
                 var (now, usual) = (planned.Values[at], planned.Values[Math.Max(0, at - Recent)..at].Average());
+                var year = planned.Values[Math.Max(0, at - Year)..at];
                 row.AddRange(
                 [
                     (float)now, (float)(now - usual), (float)(now - planned.Values[at - 1]),
                     (float)planned.OfOthers[at], (float)(now - planned.OfOthers[at]),
+                    (float)(now - year.Min()), (float)(now - year.Max()),
+                    (float)(planned.OfOthers[at] - planned.OfOthers[Math.Max(0, at - Recent)..at].Average()),
                 ]);
             }
 
