@@ -3,13 +3,14 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.Algorithms.Trees;
 
-/// <summary>What <see cref="DemandModel"/> looks at: the past of a product, in units of its recent mean.</summary>
-/// <remarks>
-/// A few customers buy ten times as much as the others. The number of orders says more about the coming weeks than the
-/// units do, so it is a feature too, multiplied by the usual units per order.
-/// </remarks>
-internal static class DemandRow
+/// <summary>
+/// What <see cref="DemandModel"/> looks at: the past of a product, in units of what <see cref="ShopShare"/> expects.
+/// </summary>
+internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes)
 {
+    /// <summary>Values of a row.</summary>
+    public const int Width = 27;
+
     private const int Week = 7;
     private const int Month = 28;
     private const int Spread = 56;
@@ -30,64 +31,70 @@ internal static class DemandRow
         new(Week, 182) { OneUnusualIn = 8 },
     ];
 
-    private static readonly int[] _daysOfOrders = [14, Month, Spread, 4 * Month, LongestAge];
+    private static readonly FadingMemory[] _memories = [new(5), new(14), new(Month), new(56)];
 
-    /// <summary>Values of a row.</summary>
-    public const int Width = 24;
+    private readonly ShopShare _share = new(product, sizes, _memories[2]);
 
     /// <summary>Where the plain means of four and of eight weeks are.</summary>
     public static ReadOnlySpan<int> PlainMeans => [0, 1];
 
-    /// <summary>Writes the row of one product at one origin.</summary>
+    /// <summary>Writes the row of one origin.</summary>
     /// <param name="row">As long as <see cref="Width"/>.</param>
-    /// <param name="units">Units a day, up to the origin; at least one day.</param>
-    /// <param name="orders">Orders of the product on the same days; empty if they are not known.</param>
-    /// <param name="shop">Order lines of the whole shop on the same days.</param>
-    /// <param name="level">The recent mean.</param>
-    /// <returns>The unit: the recent mean, or little if that is less.</returns>
-    public static double Fill(
-        Span<float> row,
-        ReadOnlySpan<double> units,
-        ReadOnlySpan<double> orders,
-        ReadOnlySpan<double> shop,
-        double level)
+    /// <param name="days">Days of the history that are known; at least one.</param>
+    /// <returns>The unit: what is expected, or little if that is less; 0, and no row, if nothing sold lately.</returns>
+    public double Fill(Span<float> row, int days)
     {
+        var level = _share.Level(days);
+        if (level <= 0)
+        {
+            return 0;
+        }
+
         var unit = Math.Max(level, LeastLevel);
+        var units = product.Units.AsSpan(0, days);
         for (var at = 0; at < _levels.Length; at++)
         {
             row[at] = (float)(_levels[at].Level(units) / unit);
         }
 
         var late = Last(units, Spread);
+        var shop = product.Shop.AsSpan(0, days);
         var rest = row[_levels.Length..];
         rest[0] = SellingShare(Last(units, Month));
         rest[1] = SellingShare(Last(units, 4 * Month));
         rest[2] = (float)(TensorPrimitives.Max(late) / unit);
         rest[3] = (float)(TensorPrimitives.StdDev(late) / unit);
         rest[4] = (float)Math.Log(unit);
-        rest[5] = Math.Min(units.Length, LongestAge);
-        rest[6] = units.Length - 1 - units.LastIndexOfAnyExcept(0);
-        rest[7] = Growth(shop, Month, 2 * Month);
-        rest[8] = Growth(shop, Month, 4 * Month);
-        rest[9] = Growth(shop, Week, Month);
-        FillOrders(rest[10..], units, orders, unit);
+        rest[5] = Math.Min(days, LongestAge);
+        rest[6] = days - 1 - units.LastIndexOfAnyExcept(0);
+        rest[7] = rest[6] * rest[1];
+        rest[8] = Growth(shop, Month, 2 * Month);
+        rest[9] = Growth(shop, Month, 4 * Month);
+        rest[10] = Growth(shop, Week, Month);
+        FillOrders(rest[11..], days, level / unit);
         return unit;
     }
 
-    private static void FillOrders(
-        Span<float> row, ReadOnlySpan<double> units, ReadOnlySpan<double> orders, double unit)
+    // Whether the product gains or loses share, from how many orders that is known, and how much bulk orders add.
+    private void FillOrders(Span<float> row, int days, double expected)
     {
-        row.Clear();
-        if (TensorPrimitives.Sum(Last(orders, LongestAge)) is > 0 and var count)
+        Span<double> shares = stackalloc double[_memories.Length];
+        for (var at = 0; at < shares.Length; at++)
         {
-            var size = TensorPrimitives.Sum(Last(units, LongestAge)) / count;
-            for (var at = 0; at < _daysOfOrders.Length; at++)
-            {
-                row[at] = (float)(TensorPrimitives.Average(Last(orders, _daysOfOrders[at])) * size / unit);
-            }
-
-            row[_daysOfOrders.Length] = (float)size;
+            shares[at] = _share.ShareOn(days, _memories[at]);
         }
+
+        var orders = product.Orders.AsSpan(0, days);
+        var size = TensorPrimitives.Sum(Last(product.Units.AsSpan(0, days), LongestAge))
+            / TensorPrimitives.Sum(Last(orders, LongestAge));
+        row[0] = (float)(expected * shares[0] / shares[2]);
+        row[1] = (float)(expected * shares[1] / shares[2]);
+        row[2] = (float)(expected * shares[3] / shares[2]);
+        row[3] = (float)(shares[0] / shares[1]);
+        row[4] = (float)(shares[1] / shares[3]);
+        row[5] = (float)TensorPrimitives.Sum(Last(orders, Month));
+        row[6] = (float)size;
+        row[7] = (float)(_share.SizeOn(days) / size);
     }
 
     private static float SellingShare(ReadOnlySpan<double> units) =>

@@ -35,12 +35,10 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
         ];
         double[] lists = [.. ratios.Select((_, day) => prices.ListRatioOn(origin.AddDays(day + 1)))];
         bool[] promoted = [.. ratios.Zip(lists, (ratio, list) => ratio < list)];
+        var usual = known.Usual(product, shop);
         var (selected, stock, total) = _recipe.Plan(
-            known.Usual(product, shop),
-            known.Demand?.For(
-                shop.Events.Without(series.Shop, series.Days, null),
-                new ProductKind(prices.Category, prices.Price),
-                series.Orders),
+            usual.Units,
+            known.Demand?.For(usual),
             policy,
             [
                 .. ratios.Select((_, day) => (response?.FactorAt(ratios[day], promoted[day]) ?? 1)

@@ -16,19 +16,32 @@ internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
     public EventEffects Events { get; init; } = EventEffects.None;
 
     /// <summary>What a product would have sold at its list price of today and without events.</summary>
-    public double[] Usual(ProductHistory product, ShopDays shop) => shop.Events.Without(
-        AtListPrice(product, shop.Calendar), product.Series.Days, product.Prices.Category);
+    public DemandHistory Usual(ProductHistory product, ShopDays shop)
+    {
+        var (listed, days) = (AtListPrice(product, shop.Calendar), product.Series.Days);
+        return listed with
+        {
+            Units = shop.Events.Without(listed.Units, days, product.Prices.Category),
+            Orders = shop.Events.Without(listed.Orders, days, product.Prices.Category),
+            Shop = shop.Events.Without(listed.Shop, days, null),
+        };
+    }
 
     /// <summary>What a product would have sold at its list price of today.</summary>
-    public double[] AtListPrice(ProductHistory product, SalesCalendar calendar)
+    public DemandHistory AtListPrice(ProductHistory product, SalesCalendar calendar)
     {
-        var (units, days) = (product.Series.Units, product.Series.Days);
-        return Prices.For(product.Sales.ProductId, product.Prices.Category) is { } response
-            ? [
-                .. units.Select((sold, day) => sold / response.FactorAt(
-                    calendar.RatioOn(days[day], product.Prices), calendar.WasPromotedOn(days[day], product.Prices))),
-            ]
-            : units;
+        var (series, prices) = (product.Series, product.Prices);
+        var sold = new DemandHistory(series.Units, series.Orders, series.Shop)
+        {
+            Kind = new ProductKind(prices.Category, prices.Price),
+        };
+        return Prices.For(product.Sales.ProductId, prices.Category) is { } response
+            ? sold.Without(
+            [
+                .. series.Days.Select(
+                    day => response.FactorAt(calendar.RatioOn(day, prices), calendar.WasPromotedOn(day, prices))),
+            ])
+            : sold;
     }
 }
 
@@ -74,13 +87,9 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
             var events = new EventLearning(shop.Events);
             await foreach (var product in ReadAsync(origin, shop, cancellation))
             {
-                var (series, kind) = (product.Series, product.Prices);
-                learning.Add(
-                    known.Usual(product, shop),
-                    shop.Events.Without(series.Shop, series.Days, null),
-                    new ProductKind(kind.Category, kind.Price),
-                    series.Orders);
-                events.Add(known.AtListPrice(product, shop.Calendar), series.Days, kind.Category);
+                learning.Add(known.Usual(product, shop));
+                events.Add(
+                    known.AtListPrice(product, shop.Calendar).Units, product.Series.Days, product.Prices.Category);
             }
 
             _knowledge = known with

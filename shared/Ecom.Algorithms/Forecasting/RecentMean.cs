@@ -25,12 +25,17 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
     public string Name => windows.Length == 1 ? $"mean-{windows[0]}" : "mean";
 
     /// <inheritdoc/>
-    public double[] Forecast(ReadOnlySpan<double> history, int horizon)
+    public double[] Forecast(ReadOnlySpan<double> history, int horizon) => InShape(Level(history), history, horizon);
+
+    /// <summary>Spreads a level over the coming periods in the shape of the season.</summary>
+    /// <param name="mean">Expected value of a period, whatever its place in the season.</param>
+    /// <param name="history">Oldest first; tells the shape.</param>
+    /// <param name="horizon">Periods ahead.</param>
+    public double[] InShape(double mean, ReadOnlySpan<double> history, int horizon)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(season, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(horizon);
         var forecast = new double[horizon];
-        var mean = Level(history);
         if (mean > 0)
         {
             var shape = ShapeOf(Last(history, windows[^1]));

@@ -1,8 +1,6 @@
 using System.Numerics.Tensors;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Inventory;
-using Ecom.Algorithms.Pricing;
-using Ecom.Algorithms.Trees;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
@@ -12,40 +10,15 @@ namespace Ecom.Lab.Evaluate.Forecast;
 /// <param name="cancellation">Stops it.</param>
 internal sealed class PlannedStock(StockPolicyOptions options, int threads, CancellationToken cancellation)
 {
-    /// <summary>Days ahead.</summary>
-    public const int Horizon = 28;
-
+    private const int Horizon = ShopAtOrigin.Horizon;
     private const int Week = 7;
     private const int PlainDays = 56;
-
-    private readonly DemandRecipe _recipe = new(Horizon, origins: 56);
 
     /// <summary>What the service proposes.</summary>
     public StockPolicy[] Served(SeenDemand[] seen)
     {
-        var prices = new PriceLearning();
-        foreach (var one in seen)
-        {
-            prices.Add(
-                one.Id, one.Category, one.Units, one.Prices, [.. one.Prices.Select(price => price < 1)]);
-        }
-
-        var responses = prices.Fit();
-        var learning = new DemandLearning();
-        var known = seen.Select(one =>
-        {
-            var response = responses.For(one.Id, one.Category);
-            double[] units = response is null
-                ? one.Units
-                : [.. one.Units.Zip(one.Prices, (sold, price) => sold / response.FactorAt(price, price < 1))];
-            learning.Add(units, one.Shop, orders: one.Orders);
-            double[]? factors = response is null ? null
-                : [.. one.Planned.Select(price => response.FactorAt(price, price < 1))];
-            return (Units: units, one.Orders, one.Shop, Factors: factors);
-        }).ToArray();
-        var model = learning.Fit(_recipe.JudgedDays, cancellation);
-        return All(known, one => _recipe.Plan(
-            one.Units, model.For(one.Shop, orders: one.Orders), options, one.Factors).Stock);
+        var shop = new ShopAtOrigin(seen, cancellation);
+        return All(seen, one => shop.Plan(one, options).Stock);
     }
 
     /// <summary>What a spreadsheet would say: the mean of 56 days, with errors as of a normal distribution.</summary>
@@ -72,7 +45,7 @@ internal sealed class PlannedStock(StockPolicyOptions options, int threads, Canc
         return StockPolicy.From(selected.Forecast.Point, deviation, options);
     });
 
-    private StockPolicy[] All<T>(T[] seen, Func<T, StockPolicy> plan)
+    private StockPolicy[] All(SeenDemand[] seen, Func<SeenDemand, StockPolicy> plan)
     {
         var levels = new StockPolicy[seen.Length];
         Parallel.For(

@@ -74,7 +74,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
             if ((day - _start) % BetweenPlans == 0)
             {
                 levels = plan([.. products.Select((product, at) =>
-                    SeenDemand.Of(shop, product, sales[at].AsSpan(0, day), PlannedStock.Horizon))]);
+                    SeenDemand.Of(shop, product, sales[at].AsSpan(0, day), ShopAtOrigin.Horizon))]);
             }
 
             if (day == _start)

@@ -12,13 +12,13 @@ internal sealed class SeriesEvaluation(
         $"{name}: {series.Count:N0} series",
         Combined,
         [
-            Measure("seasonal-naive", one => Bare(new SeasonalNaive(one.Season), one)),
-            Measure("theta", one => Bare(new Theta(one.Season), one)),
-            Measure("optimised-theta", one => Bare(new OptimisedTheta(one.Season), one)),
-            Measure("ets", one => Bare(new AutomaticSmoothing(one.Season), one)),
-            Measure("arima", one => Bare(new AutomaticArima(one.Season), one)),
-            Measure("mstl", one => Bare(new SeveralSeasons(one.Season), one)),
-            Measure(Combined, WithIntervals),
+            .. Measure("seasonal-naive", one => Bare(new SeasonalNaive(one.Season), one)),
+            .. Measure("theta", one => Bare(new Theta(one.Season), one)),
+            .. Measure("optimised-theta", one => Bare(new OptimisedTheta(one.Season), one)),
+            .. Measure("ets", one => Bare(new AutomaticSmoothing(one.Season), one)),
+            .. Measure("arima", one => Bare(new AutomaticArima(one.Season), one)),
+            .. Measure("mstl", one => Bare(new SeveralSeasons(one.Season), one)),
+            .. Measure(Combined, WithIntervals),
         ])
     {
         Use = "for series of any kind",
@@ -37,7 +37,8 @@ internal sealed class SeriesEvaluation(
         return new SeriesForecast(forecast.Point, forecast);
     }
 
-    private EvaluatedModel Measure(string model, Func<HeldOutSeries, SeriesForecast> forecast)
+    // A method with intervals has a further row for each period ahead.
+    private EvaluatedModel[] Measure(string model, Func<HeldOutSeries, SeriesForecast> forecast)
     {
         var meter = new Meter();
         var forecasts = new SeriesForecast[series.Count];
@@ -57,15 +58,23 @@ internal sealed class SeriesEvaluation(
             metrics["mase"] = scaled.Average();
         }
 
-        if (pairs[0].Second.Intervals is not null)
+        if (pairs[0].Second.Intervals is null)
         {
-            metrics["in80"] = pairs.Average(pair => Within(
-                pair.First.Future, pair.Second.Intervals!.Low80, pair.Second.Intervals.High80));
-            metrics["in95"] = pairs.Average(pair => Within(
-                pair.First.Future, pair.Second.Intervals!.Low95, pair.Second.Intervals.High95));
+            return [new EvaluatedModel(model, metrics, meter.WallSeconds, meter.CpuSeconds, 0)];
         }
 
-        return new EvaluatedModel(model, metrics, meter.WallSeconds, meter.CpuSeconds, 0);
+        JudgedForecast[] judged =
+            [.. pairs.Select(pair => new JudgedForecast(pair.Second.Intervals!, pair.First.Future))];
+        return
+        [
+            new EvaluatedModel(
+                model,
+                metrics.Concat(JudgedForecast.Coverage(judged)).ToDictionary(),
+                meter.WallSeconds,
+                meter.CpuSeconds,
+                0),
+            .. JudgedForecast.ByDistance(judged, model, periods: 1),
+        ];
     }
 
     private static double SymmetricError(double[] actual, double[] point) => actual.Zip(point).Average(
@@ -80,9 +89,6 @@ internal sealed class SeriesEvaluation(
         return scale > 0 ? one.Future.Zip(point, (value, expected) => Math.Abs(value - expected)).Average() / scale
             : null;
     }
-
-    private static double Within(double[] actual, double[] low, double[] high) =>
-        actual.Index().Average(one => one.Item >= low[one.Index] && one.Item <= high[one.Index] ? 1.0 : 0.0);
 
     /// <param name="Point">Expected values.</param>
     /// <param name="Intervals">Null where none were asked for.</param>

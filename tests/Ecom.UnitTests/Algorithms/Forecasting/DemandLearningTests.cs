@@ -17,13 +17,13 @@ public sealed class DemandLearningTests
     [Fact]
     public void What_all_products_have_in_common_forecasts_each_better_than_its_mean()
     {
-        var learnt = Learn(_products).For(_shop[..^Horizon])!;
+        var model = Learn(_products);
         var (error, errorOfMean) = (0.0, 0.0);
         foreach (var units in _products)
         {
-            var sold = units[^Horizon..].Sum();
-            error += Math.Abs(learnt.Forecast(units.AsSpan(..^Horizon), Horizon).Sum() - sold);
-            errorOfMean += Math.Abs(DemandRecipe.Mean.Forecast(units.AsSpan(..^Horizon), Horizon).Sum() - sold);
+            var (known, sold) = (Known(units), units[^Horizon..].Sum());
+            error += Math.Abs(model.For(known)!.Forecast(known.Units, Horizon).Sum() - sold);
+            errorOfMean += Math.Abs(DemandRecipe.Mean.Forecast(known.Units, Horizon).Sum() - sold);
         }
 
         Assert.True(error < 0.6 * errorOfMean, $"{error / errorOfMean:0.00} of the mean's error");
@@ -34,18 +34,32 @@ public sealed class DemandLearningTests
     {
         double[][] otherwise =
             [.. _products.Select(units => (double[])[.. units[..^40], .. units[^40..].Select(sold => 3 * sold)])];
-        var (learnt, other) = (Learn(_products).For(_shop[..^Horizon])!, Learn(otherwise).For(_shop[..^Horizon])!);
-        var (past, now) = (_products[0].AsSpan(..^60).ToArray(), _products[0].AsSpan(..^Horizon).ToArray());
+        var product = Known(_products[0]);
+        var (learnt, other) = (Learn(_products).For(product)!, Learn(otherwise).For(product)!);
+        var past = _products[0][..^60];
 
         Assert.Equal(learnt.Forecast(past, Horizon), other.Forecast(past, Horizon));
-        Assert.NotEqual(learnt.Forecast(now, Horizon), other.Forecast(now, Horizon));
+        Assert.NotEqual(learnt.Forecast(product.Units, Horizon), other.Forecast(product.Units, Horizon));
     }
 
     [Fact]
-    public void Too_few_products_teach_nothing()
+    public void Too_few_products_teach_no_trees_and_fewer_still_no_shares()
     {
-        Assert.Null(Learn(_products[..100]).For(_shop));
-        Assert.Null(Learn(_products).For(new double[41]));
+        Assert.Equal("shop-share", Learn(_products[..100]).For(Known(_products[0]))!.Name);
+        Assert.Null(Learn(_products[..19]).For(Known(_products[0])));
+        Assert.Null(Learn(_products).For(Known(new double[41 + Horizon])));
+    }
+
+    [Fact]
+    public void A_small_shop_whose_shares_keep_changing_gets_a_short_memory()
+    {
+        var product = Known(_products[0]);
+        var brief = new ShopShare(product, new ShopOrderSize(Units: 1, Weight: 0), new FadingMemory(halfLife: 14));
+
+        Assert.Equal(
+            brief.Forecast(product.Units, Horizon).Sum(),
+            Learn(_products[..100]).For(product)!.Forecast(product.Units, Horizon).Sum(),
+            9);
     }
 
     [Fact]
@@ -55,14 +69,21 @@ public sealed class DemandLearningTests
 
         var learnt = Learn([.. _products, .. begun]);
 
-        Assert.Equal("new-product", learnt.For(new double[41])!.Name);
-        Assert.Equal("boosted-mean", learnt.For(new double[42])!.Name);
+        Assert.Equal("new-product", learnt.For(Known(new double[41 + Horizon]))!.Name);
+        Assert.Equal("boosted-mean", learnt.For(Known(new double[42 + Horizon]))!.Name);
     }
 
     [Fact]
-    public void Where_plain_means_are_right_nothing_is_learnt() =>
-        Assert.Null(Learn([.. Enumerable.Range(1, Products).Select(
-            units => Enumerable.Repeat((double)units, Days).ToArray())]).For(_shop));
+    public void Where_plain_means_are_right_no_trees_are_kept()
+    {
+        double[][] steady =
+            [.. Enumerable.Range(1, Products).Select(units => Enumerable.Repeat(1.0 * units, Days).ToArray())];
+
+        var learnt = Learn(steady).For(Known(steady[2]))!;
+
+        Assert.Equal("shop-share", learnt.Name);
+        Assert.Equal(84, learnt.Forecast(Known(steady[2]).Units, Horizon).Sum(), 9);
+    }
 
     [Fact]
     public void How_many_bought_tells_more_than_how_much_where_some_buy_a_lot()
@@ -70,28 +91,25 @@ public sealed class DemandLearningTests
         var random = new Random(11);
         var sales = Enumerable.Range(0, Products).Select(_ => SalesOf(random)).ToArray();
 
-        double Error(bool areOrdersKnown)
+        double Error(Func<DemandHistory, DemandHistory> seen)
         {
             var learning = new DemandLearning();
-            foreach (var (units, orders, _) in sales)
+            foreach (var one in sales)
             {
-                learning.Add(units, _shop, orders: areOrdersKnown ? orders : null);
+                learning.Add(seen(one.Sold));
             }
 
             var model = learning.Fit(JudgedDays);
-            return sales.Sum(one =>
-            {
-                var learnt = model.For(_shop, orders: areOrdersKnown ? one.Orders : null) ?? DemandRecipe.Mean;
-                return Math.Abs(one.Expected - learnt.Forecast(one.Units, Horizon).Sum());
-            });
+            return sales.Sum(
+                one => Math.Abs(one.Expected - model.For(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
         }
 
-        var (known, unknown) = (Error(areOrdersKnown: true), Error(areOrdersKnown: false));
+        var (known, unknown) = (Error(sold => sold), Error(sold => sold with { Orders = sold.Units }));
         Assert.True(known < 0.95 * unknown, $"{known / unknown:0.00} of the error without orders");
     }
 
     // One order in ten is of thirty pieces; each sixty days other people like the product.
-    private static (double[] Units, double[] Orders, double Expected) SalesOf(Random random)
+    private static (DemandHistory Sold, double Expected) SalesOf(Random random)
     {
         var (units, orders, rate) = (new double[Days], new double[Days], 0.0);
         for (var day = 0; day < Days; day++)
@@ -101,7 +119,7 @@ public sealed class DemandLearningTests
             units[day] = Enumerable.Range(0, (int)orders[day]).Sum(_ => random.Next(10) == 0 ? 30 : 1);
         }
 
-        return (units, orders, Horizon * rate * 3.9);
+        return (new DemandHistory(units, orders, _shop), Horizon * rate * 3.9);
     }
 
     private static DemandModel Learn(double[][] products)
@@ -109,11 +127,15 @@ public sealed class DemandLearningTests
         var learning = new DemandLearning();
         foreach (var units in products)
         {
-            learning.Add(units[..^Horizon], _shop[..(units.Length - Horizon)]);
+            learning.Add(Known(units));
         }
 
         return learning.Fit(JudgedDays);
     }
+
+    // All but the last four weeks; everybody buys one piece.
+    private static DemandHistory Known(double[] units) =>
+        new(units[..^Horizon], units[..^Horizon], _shop[..(units.Length - Horizon)]);
 
     private static double[] UnitsOf(int product)
     {

@@ -27,8 +27,10 @@ public sealed class ForecastCommandTests : IDisposable
             lines.Append(CultureInfo.InvariantCulture, $"{day},10001,tea,3,{date:yyyy-MM-dd HH:mm:ss},2.5,17850,UK\n");
         }
 
-        var served = (await EvaluateAsync("--sales", Write("sales.csv", lines.ToString())))["served"];
+        var rows = await EvaluateAsync("--sales", Write("sales.csv", lines.ToString()));
 
+        var served = rows["served"];
+        Assert.Equal(1, rows["served, 22 to 28 ahead"].GetProperty("in80").GetDouble());
         Assert.Equal(0, served.GetProperty("wape").GetDouble(), 9);
         Assert.Equal(0, served.GetProperty("bias").GetDouble(), 9);
         Assert.Equal(1, served.GetProperty("in95").GetDouble());

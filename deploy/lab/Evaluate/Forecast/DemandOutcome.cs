@@ -1,0 +1,57 @@
+using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Inventory;
+
+namespace Ecom.Lab.Evaluate.Forecast;
+
+/// <summary>The forecast of one product from one origin, and what came of it.</summary>
+/// <param name="End">Days of the shop that were known.</param>
+/// <param name="Days">The served forecast, day by day.</param>
+/// <param name="Total">Its four weeks together.</param>
+/// <param name="Others">What simpler methods said of the four weeks, by name.</param>
+/// <param name="IsAboveReorderPoint">Whether stock would have run out before a delivery.</param>
+internal sealed record DemandOutcome(
+    int End, JudgedForecast Days, JudgedTotal Total, Dictionary<string, double> Others, bool IsAboveReorderPoint)
+{
+    private const int FewestSellingDays = 20;
+    private const int NewDays = 42;
+
+    private static readonly StockPolicyOptions _policy = new() { LeadTime = 7, CoverPeriods = 14 };
+    private static readonly RecentMean _plain = new(7, 56);
+
+    /// <summary>Whether the product had sold on enough days to count for the whole.</summary>
+    public required bool HasSoldOften { get; init; }
+
+    /// <summary>Whether it had only just started to sell.</summary>
+    public required bool IsNew { get; init; }
+
+    /// <summary>Units of the four weeks, as forecast.</summary>
+    public double Served => Days.Forecast.Point.Sum();
+
+    /// <returns>Null for a product that is neither new nor has sold often.</returns>
+    public static DemandOutcome? Of(ShopAtOrigin shop, int end, SeenDemand product, double[] future)
+    {
+        var hasSoldOften = product.Units.Count(sold => sold > 0) >= FewestSellingDays;
+        var isNew = product.Units.Length < NewDays;
+        if (!hasSoldOften && !isNew)
+        {
+            return null;
+        }
+
+        // The others see sales as they were, as a spreadsheet does; one more shows what knowing prices is worth.
+        var others = DemandRecipe.MethodsWith(null)
+            .ToDictionary(method => method.Name, method => method.Forecast(product.Units, future.Length).Sum());
+        others["mean-56 at list price"] = _plain.Forecast(shop.AtListPrice(product).Units, future.Length).Sum();
+        var (selected, stock, total) = shop.Plan(product, _policy);
+        return new DemandOutcome(
+            end,
+            new JudgedForecast(selected.Forecast, future),
+            new JudgedTotal(
+                product.Category, total, [.. selected.Winner.Errors.Select(row => row.Sum()).Reverse()], future.Sum()),
+            others,
+            future.Take(_policy.ProtectionPeriods).Sum() > stock.ReorderPoint)
+        {
+            HasSoldOften = hasSoldOften,
+            IsNew = isNew,
+        };
+    }
+}

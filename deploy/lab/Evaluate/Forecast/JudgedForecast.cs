@@ -1,0 +1,35 @@
+using Ecom.Algorithms.Forecasting;
+
+namespace Ecom.Lab.Evaluate.Forecast;
+
+/// <summary>A forecast with intervals, and what came.</summary>
+internal sealed record JudgedForecast(DemandForecast Forecast, double[] Future)
+{
+    /// <summary>Shares of periods within their 80 % and 95 % intervals; each forecast counts the same.</summary>
+    public static Dictionary<string, double> Coverage(IReadOnlyCollection<JudgedForecast> all) =>
+        Coverage(all, 0, int.MaxValue);
+
+    /// <summary>The same by distance: a row for each group of periods ahead.</summary>
+    /// <param name="all">The forecasts; their horizons may differ.</param>
+    /// <param name="model">Who made them.</param>
+    /// <param name="periods">Periods of a group.</param>
+    public static IEnumerable<EvaluatedModel> ByDistance(
+        IReadOnlyCollection<JudgedForecast> all, string model, int periods) =>
+        Enumerable.Range(0, all.Max(one => one.Future.Length)).Chunk(periods).Select(steps => new EvaluatedModel(
+            steps.Length == 1 ? $"{model}, {steps[0] + 1} ahead" : $"{model}, {steps[0] + 1} to {steps[^1] + 1} ahead",
+            Coverage([.. all.Where(one => one.Future.Length > steps[0])], steps[0], steps[^1] + 1),
+            0,
+            0,
+            0));
+
+    private static Dictionary<string, double> Coverage(IReadOnlyCollection<JudgedForecast> all, int from, int to) =>
+        new()
+        {
+            ["in80"] = all.Average(one => one.ShareWithin(one.Forecast.Low80, one.Forecast.High80, from, to)),
+            ["in95"] = all.Average(one => one.ShareWithin(one.Forecast.Low95, one.Forecast.High95, from, to)),
+        };
+
+    private double ShareWithin(double[] low, double[] high, int from, int to) =>
+        Enumerable.Range(from, Math.Min(to, Future.Length) - from)
+            .Average(step => Future[step] >= low[step] && Future[step] <= high[step] ? 1.0 : 0.0);
+}

@@ -1,0 +1,59 @@
+using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Inventory;
+using Ecom.Algorithms.Pricing;
+using Ecom.Algorithms.Trees;
+
+namespace Ecom.Lab.Evaluate.Forecast;
+
+/// <summary>What the forecasting service would have learnt of a shop on some day, and its forecasts.</summary>
+internal sealed class ShopAtOrigin
+{
+    /// <summary>Days ahead.</summary>
+    public const int Horizon = 28;
+
+    private readonly DemandRecipe _recipe = new(Horizon, origins: 56);
+    private readonly PriceResponses _responses;
+    private readonly DemandModel _model;
+
+    /// <param name="products">Every product that has sold.</param>
+    /// <param name="cancellation">Stops learning.</param>
+    public ShopAtOrigin(IReadOnlyList<SeenDemand> products, CancellationToken cancellation)
+    {
+        var prices = new PriceLearning();
+        foreach (var one in products)
+        {
+            prices.Add(one.Id, one.Category, one.Units, one.Prices, [.. one.Prices.Select(price => price < 1)]);
+        }
+
+        _responses = prices.Fit();
+        var learning = new DemandLearning();
+        foreach (var one in products)
+        {
+            learning.Add(AtListPrice(one));
+        }
+
+        _model = learning.Fit(_recipe.JudgedDays, cancellation);
+    }
+
+    /// <summary>What a product would have sold without promotions.</summary>
+    public DemandHistory AtListPrice(SeenDemand product)
+    {
+        var sold = new DemandHistory(product.Units, product.Orders, product.Shop)
+        {
+            Kind = new ProductKind(product.Category, Price: null),
+        };
+        return FactorsOf(product, product.Prices) is { } factors ? sold.Without(factors) : sold;
+    }
+
+    /// <summary>Forecasts a product with its planned promotions. Thread-safe.</summary>
+    public DemandPlan Plan(SeenDemand product, StockPolicyOptions policy)
+    {
+        var usual = AtListPrice(product);
+        return _recipe.Plan(usual.Units, _model.For(usual), policy, FactorsOf(product, product.Planned));
+    }
+
+    private double[]? FactorsOf(SeenDemand product, double[] prices) =>
+        _responses.For(product.Id, product.Category) is { } response
+            ? [.. prices.Select(price => response.FactorAt(price, price < 1))]
+            : null;
+}

@@ -1,0 +1,102 @@
+using System.Numerics.Tensors;
+
+namespace Ecom.Algorithms.Forecasting;
+
+/// <summary>
+/// Forecasts a product as its share of the shop's order lines × the shop's lines a day × its usual units per order.
+/// </summary>
+/// <remarks>
+/// Each of the three is known better than their product. A share can look back for months, since busy and quiet weeks
+/// don't move it. The shop's lines are many, so that a few weeks tell their level. And a bulk order counts as one
+/// order.
+/// </remarks>
+/// <param name="product">The product. A forecast from an earlier day uses nothing that came later.</param>
+/// <param name="sizes">Units per order in the whole shop.</param>
+/// <param name="memory">How far the share looks back.</param>
+public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, FadingMemory memory) : IForecaster
+{
+    // A day counts with at most so many times the usual units per order.
+    private const double LargestSize = 3;
+
+    // A day of the shop counts with at most so many times the lines that three in four of its days stay below.
+    private const double BusiestDay = 1.5;
+
+    private const int FewDays = 14;
+    private const int ManyDays = 56;
+
+    private static readonly FadingMemory _ofSize = new(halfLife: 56);
+
+    /// <inheritdoc/>
+    public string Name => "shop-share";
+
+    /// <inheritdoc/>
+    public double[] Forecast(ReadOnlySpan<double> history, int horizon) =>
+        DemandRecipe.Mean.InShape(Level(history.Length), history, horizon);
+
+    /// <summary>Expected units of a coming day, whatever its weekday.</summary>
+    /// <param name="days">Days of the history that are known.</param>
+    public double Level(int days) => ShareOn(days, memory) * LinesOn(days) * SizeOn(days);
+
+    /// <summary>The product's share of the shop's order lines.</summary>
+    /// <param name="days">Days of the history that are known.</param>
+    /// <param name="within">How far it looks back.</param>
+    public double ShareOn(int days, FadingMemory within)
+    {
+        ArgumentNullException.ThrowIfNull(within);
+        var all = within.Sum(Last(product.Shop, days));
+        return all > 0 ? within.Sum(Last(product.Orders, days)) / all : 0;
+    }
+
+    /// <summary>Usual units per order of the product; 0 if it has had none for half a year.</summary>
+    /// <param name="days">Days of the history that are known.</param>
+    public double SizeOn(int days)
+    {
+        var (units, orders) = (_ofSize.Sum(Last(product.Units, days)), _ofSize.Sum(Last(product.Orders, days)));
+        if (units <= 0 || orders <= 0)
+        {
+            return 0;
+        }
+
+        Span<double> cut = stackalloc double[Math.Min(days, FadingMemory.Days)];
+        TensorPrimitives.Multiply(Last(product.Orders, days), LargestSize * units / orders, cut);
+        TensorPrimitives.Min(cut, Last(product.Units, days), cut);
+        return _ofSize.Sum(cut) is > 0 and var usual
+            ? sizes.Pool(usual / orders, TensorPrimitives.Sum(Last(product.Orders, days)))
+            : 0;
+    }
+
+    // Days without any order are counted apart, so that a week of holidays doesn't halve the forecast.
+    private double LinesOn(int days)
+    {
+        var shop = Last(product.Shop, days);
+        Span<double> open = stackalloc double[ManyDays];
+        var count = 0;
+        for (var day = shop.Length - 1; day >= 0 && count < ManyDays; day--)
+        {
+            if (shop[day] > 0)
+            {
+                open[count++] = shop[day];
+            }
+        }
+
+        return count == 0 ? 0
+            : (UsualOf(open[..Math.Min(count, FewDays)]) + UsualOf(open[..count])) / 2
+                * (1 - ((double)shop.Count(0) / shop.Length));
+    }
+
+    // Sorts the days.
+    private static double UsualOf(Span<double> lines)
+    {
+        lines.Sort();
+        var (most, sum) = (BusiestDay * lines[(lines.Length - 1) * 3 / 4], 0.0);
+        foreach (var day in lines)
+        {
+            sum += Math.Min(day, most);
+        }
+
+        return sum / lines.Length;
+    }
+
+    private static ReadOnlySpan<double> Last(ReadOnlySpan<double> values, int days) =>
+        values[Math.Max(0, days - FadingMemory.Days)..days];
+}

@@ -1,0 +1,72 @@
+using Ecom.Algorithms.Forecasting;
+
+namespace Ecom.UnitTests.Algorithms.Forecasting;
+
+/// <summary>A product has 2 of a shop's 100 order lines a day, each of 3 units, unless a test says otherwise.</summary>
+public sealed class ShopShareTests
+{
+    private const int Days = 140;
+
+    [Fact]
+    public void A_steady_product_goes_on_as_it_was() => Assert.Equal(6, LevelOf(Shop(_ => 1)), 9);
+
+    [Fact]
+    public void A_product_follows_a_shop_that_has_doubled_two_months_ago() =>
+        Assert.Equal(12, LevelOf(Shop(day => day >= Days - 56 ? 2 : 1)), 9);
+
+    [Fact]
+    public void Two_days_of_six_times_the_traffic_move_the_forecast_by_less_than_a_twentieth() =>
+        Assert.InRange(LevelOf(Shop(day => day >= Days - 2 ? 6 : 1)), 6, 6.3);
+
+    [Fact]
+    public void Twelve_days_of_holidays_cost_no_more_than_their_share_of_the_history() =>
+        Assert.Equal(6 * 128.0 / Days, LevelOf(Shop(day => day >= Days - 12 ? 0 : 1)), 9);
+
+    [Fact]
+    public void A_bulk_order_counts_as_one_order_more()
+    {
+        var product = Shop(_ => 1);
+        product.Units[^3] += 300;
+        product.Orders[^3]++;
+
+        Assert.InRange(LevelOf(product), 6, 7);
+    }
+
+    [Fact]
+    public void The_past_is_forecast_without_what_came_after_it()
+    {
+        var product = Shop(day => day >= 100 ? 5 : 1);
+
+        Assert.Equal(42, ShareOf(product).Forecast(product.Units.AsSpan(0, 100), 7).Sum(), 9);
+    }
+
+    [Fact]
+    public void Nothing_is_expected_of_what_has_not_sold() => Assert.Equal(0, LevelOf(Shop(_ => 0)));
+
+    [Theory]
+    [InlineData(false, 1.9, 2.2)]
+    [InlineData(true, 4.9, 5.1)]
+    public void Five_orders_of_five_units_are_chance_unless_products_differ_in_size(
+        bool differ, double least, double most)
+    {
+        var (random, sizes) = (new Random(4), new OrderSizes());
+        for (var product = 0; product < 300; product++)
+        {
+            var (pack, sold) = (differ ? Math.Pow(4, product % 3) : 1, Shop(_ => 0.5));
+            sizes.Add(sold with { Units = [.. sold.Orders.Select(_ => pack * random.Next(1, 4))] });
+        }
+
+        Assert.InRange(sizes.Fit()!.Pool(own: 5, orders: 5), least, most);
+    }
+
+    private static double LevelOf(DemandHistory product) => ShareOf(product).Level(Days);
+
+    private static ShopShare ShareOf(DemandHistory product) =>
+        new(product, new ShopOrderSize(Units: 1, Weight: 0), new FadingMemory(halfLife: 28));
+
+    private static DemandHistory Shop(Func<int, double> traffic)
+    {
+        double[] Times(double usual) => [.. Enumerable.Range(0, Days).Select(day => usual * traffic(day))];
+        return new DemandHistory(Times(6), Times(2), Times(100));
+    }
+}
