@@ -34,7 +34,7 @@ internal static class ShopDay
         for (var n = 0; n < Customers; n++)
         {
             Add(Identified(Id(5, n), n, now), consumers: 4);
-            Add(Refund(Id(6, n), n, now), consumers: 2);
+            Add(Refund(Id(6, n), n, now), consumers: 3);
         }
 
         // Every third comes twice, and all come in a disorder of their own.
