@@ -7,7 +7,7 @@ using Xunit;
 using Xunit.Abstractions;
 
 // Tests mostly wait for servers: more classes at once than there are cores, but not so many that servers starve.
-[assembly: CollectionBehavior(MaxParallelThreads = 5)]
+[assembly: CollectionBehavior(MaxParallelThreads = 6)]
 [assembly: TestCollectionOrderer("Ecom.IntegrationTests.LongestFirst", "Ecom.IntegrationTests")]
 
 namespace Ecom.IntegrationTests;
@@ -17,8 +17,9 @@ public sealed class LongestFirst : ITestCollectionOrderer
 {
     private static readonly Type[] _longest =
     [
-        typeof(FaultTests), typeof(PackageTests), typeof(BrokerTests), typeof(RunTests), typeof(RetryTests),
-        typeof(SimulatedRingTests),
+        typeof(FaultTests), typeof(PackageTests), typeof(BackupTests), typeof(BrokerTests), typeof(RunTests),
+        typeof(RetryTests), typeof(SimulatedRingTests), typeof(FeatureStore.RedisLossTests),
+        typeof(Recommendation.SeenTests), typeof(Recommendation.ServingTests), typeof(RegistryTests),
     ];
 
     /// <inheritdoc />

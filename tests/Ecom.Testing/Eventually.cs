@@ -9,7 +9,6 @@ public static class Eventually
     // A machine of two cores with other work: whoever is right is never this late, and who waits in vain fails anyway.
     private const int Patience = 120;
     private const int ReadsPerSecond = 2;
-    private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Reads until the value fits; fails with the last value seen when the time is over.</summary>
     /// <remarks>A machine that stood still meanwhile is given its reads all the same.</remarks>
@@ -29,7 +28,8 @@ public static class Eventually
                 Assert.Fail($"Not within {seconds} s. Last seen: {value}");
             }
 
-            await Task.Delay(_interval);
+            // Reads cost processor time, which whatever is awaited needs: the longer it takes, the fewer of them.
+            await Task.Delay(TimeSpan.FromMilliseconds(Math.Clamp(watch.ElapsedMilliseconds / 6, 30, 300)));
         }
     }
 

@@ -4,6 +4,11 @@ namespace Ecom.Cli.Infrastructure;
 /// <param name="name">User that the server's package makes.</param>
 internal sealed class ServerAccount(string name)
 {
+    /// <summary>Names a folder for the data of servers that have none yet.</summary>
+    public const string DataVariable = "ECOM_SERVER_DATA";
+
+    private const string Reachable = "/var/tmp";
+
     private bool Applies => Environment.IsPrivilegedProcess && name.Length > 0;
 
     /// <summary>The command as this user; <c>setpriv</c> replaces itself, so that the process id stays.</summary>
@@ -28,31 +33,29 @@ internal sealed class ServerAccount(string name)
 
     /// <summary>The server's folder in the instance, made if missing.</summary>
     /// <remarks>
-    /// Where the user cannot walk to the instance (a check-out below /root), the folder is a link to one below
-    /// /var/tmp, which everybody can reach and which survives a restart of the machine.
+    /// A new folder is a link to one below <see cref="DataVariable"/> if that is set. Where the user cannot walk to the
+    /// instance (a check-out below /root), it is a link to one below /var/tmp, which everybody can reach and which
+    /// survives a restart of the machine.
     /// </remarks>
     public async Task<string> FolderAsync(InstanceDirectory instance, string server, CancellationToken cancellation)
     {
-        var folder = Path.Combine(instance.Root, server);
-        var link = new DirectoryInfo(folder);
-        if (link.LinkTarget is null && await ReachesAsync(instance.Root, cancellation))
+        var link = new DirectoryInfo(Path.Combine(instance.Root, server));
+        var wanted = link.Exists ? null : Environment.GetEnvironmentVariable(DataVariable);
+        var elsewhere = (link.LinkTarget is { } target ? Path.GetFullPath(target, instance.Root) : null)
+            ?? (!string.IsNullOrEmpty(wanted) ? Below(wanted, instance, server)
+                : await ReachesAsync(instance.Root, cancellation) ? null
+                : Below(Reachable, instance, server));
+        if (elsewhere is not null)
         {
-            Directory.CreateDirectory(folder);
-        }
-        else
-        {
-            var elsewhere = Elsewhere(instance, server);
             Directory.CreateDirectory(Path.GetDirectoryName(elsewhere)!);
             await RequireOwnAsync(Path.GetDirectoryName(elsewhere)!, cancellation);
-            Directory.CreateDirectory(elsewhere);
             if (link.LinkTarget is null)
             {
-                Directory.CreateSymbolicLink(folder, elsewhere);
+                Directory.CreateSymbolicLink(link.FullName, elsewhere);
             }
-
-            folder = elsewhere;
         }
 
+        var folder = Directory.CreateDirectory(elsewhere ?? link.FullName).FullName;
         await OwnAsync(folder, cancellation);
         return folder;
     }
@@ -60,19 +63,30 @@ internal sealed class ServerAccount(string name)
     public static void Purge(InstanceDirectory instance, string server)
     {
         var folder = new DirectoryInfo(Path.Combine(instance.Root, server));
+
+        // Behind a link, only what was made for this instance is deleted.
+        var elsewhere = folder.LinkTarget is { } target
+            && target.EndsWith(Below("/", instance, server), StringComparison.Ordinal)
+                ? target
+                : Below(Reachable, instance, server);
         if (folder.LinkTarget is not null)
         {
             folder.Delete();
         }
 
-        foreach (var path in new[] { folder.FullName, Elsewhere(instance, server) }.Where(Directory.Exists))
+        foreach (var path in new[] { folder.FullName, elsewhere }.Where(Directory.Exists))
         {
             Directory.Delete(path, recursive: true);
         }
+
+        if (new DirectoryInfo(elsewhere).Parent is { Exists: true } parent && !parent.EnumerateFileSystemInfos().Any())
+        {
+            parent.Delete();
+        }
     }
 
-    private static string Elsewhere(InstanceDirectory instance, string server) =>
-        Path.Combine("/var/tmp", "ecom-" + instance.Hash, server);
+    private static string Below(string folder, InstanceDirectory instance, string server) =>
+        Path.GetFullPath(Path.Combine(folder, "ecom-" + instance.Hash, server));
 
     private async Task<bool> ReachesAsync(string path, CancellationToken cancellation)
     {
@@ -80,7 +94,7 @@ internal sealed class ServerAccount(string name)
         return (await ExternalCommand.TryRunAsync(test[0], test.Skip(1), cancellation)).ExitCode == 0;
     }
 
-    // Everybody may write to /var/tmp: a folder that somebody else put there must not be used.
+    // Everybody may write to /var/tmp and /dev/shm: a folder that somebody else put there must not be used.
     private static async Task RequireOwnAsync(string path, CancellationToken cancellation)
     {
         var owner = await ExternalCommand.RunAsync("stat", ["-c", "%U", path], cancellation);

@@ -6,8 +6,20 @@ namespace Ecom.Cli.Testing;
 /// <summary>The servers of the tests: those that all share, and those that a killed test run left behind.</summary>
 internal static class TestInfrastructure
 {
+    private const string Memory = "/dev/shm";
+    private const long LeastRoom = 6L << 30;
+
+    /// <summary>
+    /// Starts the shared servers. They, and those that tests start, use memory for a disk if there is room.
+    /// </summary>
     public static async Task<InfrastructureAddresses> StartAsync(Action<string> report, CancellationToken cancellation)
     {
+        if (Environment.GetEnvironmentVariable(ServerAccount.DataVariable) is null
+            && Directory.Exists(Memory) && new DriveInfo(Memory).AvailableFreeSpace >= LeastRoom)
+        {
+            Environment.SetEnvironmentVariable(ServerAccount.DataVariable, Memory);
+        }
+
         await RemoveOwnAsync(cancellation);
         await InstallLibrariesAsync(report, cancellation);
         var instance = new InstanceDirectory(Repository.TestInstance);
@@ -26,9 +38,11 @@ internal static class TestInfrastructure
         var instance = new InstanceDirectory(Repository.TestInstance);
         var infrastructure = new PrivateInfrastructure(instance, forTests: true);
         await infrastructure.StopAsync(report, cancellation);
+
+        // Their data is of no further use, and may take memory. Their logs are.
+        infrastructure.Purge();
         if (purge)
         {
-            infrastructure.Purge();
             instance.Purge();
             Directory.Delete(instance.Root, recursive: true);
         }
