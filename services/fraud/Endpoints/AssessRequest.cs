@@ -122,16 +122,7 @@ internal sealed record AssessRequest
             "baseAmount",
             BaseAmount is not null || Currency == baseCurrency,
             $"Required unless the currency is {baseCurrency}: rates are ingestion's.");
-        CheckCountry("cardCountry", CardCountry);
-        CheckCountry("ipCountry", IpCountry);
-        CheckCountry("billingCountry", BillingCountry);
-        CheckCountry("shippingCountry", ShippingCountry);
-        CheckHash("cardHash", CardHash);
-        CheckHash("ipHash", IpHash);
-        CheckHash("ipNetworkHash", IpNetworkHash);
-        CheckHash("emailHash", EmailHash);
-        CheckHash("billingAddressHash", BillingAddressHash);
-        CheckHash("shippingAddressHash", ShippingAddressHash);
+        CheckCountriesAndHashes(problems);
         Check(
             "cardNumber",
             CardNumber is null || personal.CardNumber(CardNumber) is not null,
@@ -151,16 +142,6 @@ internal sealed record AssessRequest
                 problems.TryAdd(field, [problem]);
             }
         }
-
-        void CheckCountry(string field, string? country) => Check(
-            field,
-            country is null || Countries.Code(country) is not null,
-            "Not a country: send an ISO 3166 code, such as GB, or leave it out.");
-
-        void CheckHash(string field, string? hash) => Check(
-            field,
-            hash is null || ListedText.IsHash(hash),
-            "Must be ingestion's keyed hash: 32 lower-case hexadecimal digits.");
     }
 
     /// <summary>The payment as the bus would bring it. Ask for <see cref="Problems"/> first.</summary>
@@ -203,19 +184,21 @@ internal sealed record AssessRequest
             Goods = Goods is { Count: > 0 } ? [.. Goods.Select(product => product.ToLine(amount))] : [],
             GiftCards = Goods is null ? null : GiftCardsIn(Goods, amount),
             Succeeded = Succeeded,
-            Source = new Source
-            {
-                SessionId = SessionId,
-                DeviceId = DeviceId,
-                IpHash = IpHash ?? ip?.Hash,
-                IpNetworkHash = IpNetworkHash ?? ip?.Derived,
-                IpCountry = Countries.Code(IpCountry),
-            },
+            Source = SourceOf(ip),
             AttemptedAt = (AttemptedAt ?? now).ToUniversalTime(),
             ReceivedAt = now,
             PartitionKey = CustomerId ?? card ?? PaymentId!,
         };
     }
+
+    private Source SourceOf(HashedValue? ip) => new()
+    {
+        SessionId = SessionId,
+        DeviceId = DeviceId,
+        IpHash = IpHash ?? ip?.Hash,
+        IpNetworkHash = IpNetworkHash ?? ip?.Derived,
+        IpCountry = Countries.Code(IpCountry),
+    };
 
     private static Money GiftCardsIn(IEnumerable<AssessedProduct> goods, Money amount)
     {
@@ -246,6 +229,36 @@ internal sealed record AssessRequest
         if (Goods?.Count > AssessedProduct.Most || Goods?.All(product => product?.IsRight == true) == false)
         {
             problems.TryAdd("goods", [AssessedProduct.Wanted]);
+        }
+    }
+
+    private void CheckCountriesAndHashes(Dictionary<string, string[]> problems)
+    {
+        CheckCountry("cardCountry", CardCountry);
+        CheckCountry("ipCountry", IpCountry);
+        CheckCountry("billingCountry", BillingCountry);
+        CheckCountry("shippingCountry", ShippingCountry);
+        CheckHash("cardHash", CardHash);
+        CheckHash("ipHash", IpHash);
+        CheckHash("ipNetworkHash", IpNetworkHash);
+        CheckHash("emailHash", EmailHash);
+        CheckHash("billingAddressHash", BillingAddressHash);
+        CheckHash("shippingAddressHash", ShippingAddressHash);
+
+        void CheckCountry(string field, string? country)
+        {
+            if (country is not null && Countries.Code(country) is null)
+            {
+                problems.TryAdd(field, ["Not a country: send an ISO 3166 code, such as GB, or leave it out."]);
+            }
+        }
+
+        void CheckHash(string field, string? hash)
+        {
+            if (hash is not null && !ListedText.IsHash(hash))
+            {
+                problems.TryAdd(field, ["Must be ingestion's keyed hash: 32 lower-case hexadecimal digits."]);
+            }
         }
     }
 

@@ -89,6 +89,21 @@ internal static class RuleEndpoints
             Action = request.Action,
             Text = request.Text ?? "",
         };
+        var problems = ProblemsOf(request, definition, condition);
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(
+                problems, extensions: [new("diagnostics", condition.Diagnostics)]);
+        }
+
+        var draft = await store.DraftAsync(
+            request.Code!, definition, request.Note, Refusals.NameOf(user), cancellation);
+        return TypedResults.Created($"/v1/rules/{draft.Code}/versions/{draft.Version}", draft);
+    }
+
+    private static Dictionary<string, string[]> ProblemsOf(
+        DraftRequest request, RuleDefinition definition, CompiledCondition condition)
+    {
         var problems = definition.Problems(out _);
         if (condition.Diagnostics.Count > 0)
         {
@@ -110,15 +125,7 @@ internal static class RuleEndpoints
             problems["note"] = [$"At most {LongestNote} characters."];
         }
 
-        if (problems.Count > 0)
-        {
-            return TypedResults.ValidationProblem(
-                problems, extensions: [new("diagnostics", condition.Diagnostics)]);
-        }
-
-        var draft = await store.DraftAsync(
-            request.Code!, definition, request.Note, Refusals.NameOf(user), cancellation);
-        return TypedResults.Created($"/v1/rules/{draft.Code}/versions/{draft.Version}", draft);
+        return problems;
     }
 
     private static async Task<Ok<ValidationResponse>> ValidateRule(

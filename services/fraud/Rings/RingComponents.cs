@@ -3,7 +3,7 @@ namespace Ecom.Fraud.Rings;
 /// <summary>What still holds together when ties of a ring are gone.</summary>
 internal static class RingComponents
 {
-    /// <summary>The connected parts: union by size with path halving (Tarjan and van Leeuwen 1984).</summary>
+    /// <summary>The connected parts.</summary>
     /// <param name="customers">Customers of one ring.</param>
     /// <param name="ties">Their ties; those that do not bind hold nothing.</param>
     /// <returns>Largest part first, of equals that with the smallest customer id; each in the order of ids.</returns>
@@ -12,47 +12,20 @@ internal static class RingComponents
     {
         string[] ids = [.. customers.Order(StringComparer.Ordinal)];
         var place = ids.Index().ToDictionary(pair => pair.Item, pair => pair.Index);
-        var (parent, size) = (Enumerable.Range(0, ids.Length).ToArray(), new int[ids.Length]);
-        Array.Fill(size, 1);
+        var sets = new DisjointSets(ids.Length);
         foreach (var shared in ties.Where(tie => tie.Binds).GroupBy(tie => tie.Link))
         {
             var first = place[shared.First().CustomerId];
             foreach (var tie in shared.Skip(1))
             {
-                Unite(first, place[tie.CustomerId]);
+                sets.Unite(first, place[tie.CustomerId]);
             }
         }
 
         return
         [
-            .. ids.GroupBy(id => Find(place[id])).Select(part => part.ToArray())
+            .. ids.GroupBy(id => sets.Find(place[id])).Select(part => part.ToArray())
                 .OrderByDescending(part => part.Length).ThenBy(part => part[0], StringComparer.Ordinal),
         ];
-
-        int Find(int at)
-        {
-            while (parent[at] != at)
-            {
-                at = parent[at] = parent[parent[at]];
-            }
-
-            return at;
-        }
-
-        void Unite(int one, int other)
-        {
-            (one, other) = (Find(one), Find(other));
-            if (one == other)
-            {
-                return;
-            }
-
-            if (size[one] < size[other])
-            {
-                (one, other) = (other, one);
-            }
-
-            (parent[other], size[one]) = (one, size[one] + size[other]);
-        }
     }
 }

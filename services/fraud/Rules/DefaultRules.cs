@@ -52,7 +52,8 @@ internal static class DefaultRules
 
     /// <param name="euro">What a euro is worth in the shop's currency, in minor units.</param>
     public static Dictionary<string, RuleOptions> Make(long euro = 100) => new(
-        [.. OfKnownFrauds(), .. OfTries(euro), .. OfSharing(euro), .. OfThePayment(euro)], StringComparer.Ordinal);
+        [.. OfKnownFrauds(), .. OfTries(euro), .. OfSharing(), .. OfPlaces(euro), .. OfThePayment(euro)],
+        StringComparer.Ordinal);
 
     /// <summary>
     /// The configured rules of a shop: a default condition that the configuration left alone names amounts that are
@@ -118,7 +119,7 @@ internal static class DefaultRules
             RuleAction.Review),
     };
 
-    private static Dictionary<string, RuleOptions> OfSharing(long euro) => new()
+    private static Dictionary<string, RuleOptions> OfSharing() => new()
     {
         ["card_shared"] = Rule($"card_customers_7d_with_this >= 3 and {NoHousehold}", 0.6,
             "{value} customers tried the card within 7 days."),
@@ -153,6 +154,10 @@ internal static class DefaultRules
             + $" and {NoHousehold}", 0.9,
             "{value} new customers of a day share devices, cards or an internet connection, and pay with few cards.",
             RuleAction.Block),
+    };
+
+    private static Dictionary<string, RuleOptions> OfPlaces(long euro) => new()
+    {
         ["ip_cards_1h"] = Rule(
             "ip_cards_1h_with_this >= 5 and (ip_failures_1h * 3 >= ip_payments_1h"
             + " or (ip_customers_1d_with_this >= 1 and ip_customers_1d_with_this * 2 <= ip_cards_1h_with_this))", 0.6,

@@ -1,4 +1,3 @@
-using Ecom.Algorithms.Fraud;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Jobs;
@@ -20,9 +19,7 @@ internal sealed partial class CurrentModels(
     /// <summary>Its name in training.</summary>
     public const string Name = "fraud";
 
-    private const int MostLoaded = 16;
-    private readonly SemaphoreSlim _loading = new(1, 1);
-    private readonly Dictionary<int, ServedModel> _loaded = [];
+    private readonly LoadedModels _loaded = new(artefacts, shop);
     private volatile ModelsSnapshot? _now;
     private string? _currency;
 
@@ -58,7 +55,7 @@ internal sealed partial class CurrentModels(
         try
         {
             return await models.FindAsync(version, cancellation) is { } stored
-                ? await LoadAsync(stored, cancellation)
+                ? await _loaded.LoadAsync(stored, cancellation)
                 : null;
         }
         catch (Exception error) when (error is HttpRequestException or InvalidDataException or IOException)
@@ -70,7 +67,7 @@ internal sealed partial class CurrentModels(
 
     public override void Dispose()
     {
-        _loading.Dispose();
+        _loaded.Dispose();
         base.Dispose();
     }
 
@@ -89,14 +86,14 @@ internal sealed partial class CurrentModels(
         _now = Now with { Policy = policy, Fallback = champion?.SuspendedBecause ?? FallbackWithout(champion) };
         if (champion?.Version != Now.Champion?.Version)
         {
-            var served = champion is null ? null : await LoadAsync(champion.Model, cancellation);
+            var served = champion is null ? null : await _loaded.LoadAsync(champion.Model, cancellation);
             _now = Now with { Champion = served, Fallback = champion?.SuspendedBecause };
             LogServing("champion", served?.Version);
         }
 
         if (challenger?.Version != Now.Challenger?.Version)
         {
-            var served = challenger is null ? null : await LoadAsync(challenger.Model, cancellation);
+            var served = challenger is null ? null : await _loaded.LoadAsync(challenger.Model, cancellation);
             _now = Now with { Challenger = served };
             LogServing("challenger", challenger?.Version);
         }
@@ -116,32 +113,6 @@ internal sealed partial class CurrentModels(
         : Now.Champion is null ? $"Version {champion.Version} of the model is not loaded."
         : Now.Fallback;
 
-    private async Task<ServedModel> LoadAsync(StoredModel stored, CancellationToken cancellation)
-    {
-        await _loading.WaitAsync(cancellation);
-        try
-        {
-            if (!_loaded.TryGetValue(stored.Version, out var served))
-            {
-                if (_loaded.Count >= MostLoaded)
-                {
-                    _loaded.Clear();
-                }
-
-                await using var stream = await artefacts.OpenAsync(
-                    stored.ArtefactPath, stored.ArtefactSha256, cancellation);
-                served = new ServedModel(stored.Version, FraudModel.Read(stream), shop.BaseCurrency);
-                _loaded[stored.Version] = served;
-            }
-
-            return served;
-        }
-        finally
-        {
-            _loading.Release();
-        }
-    }
-
     [LoggerMessage(Level = LogLevel.Information, Message = "{Role} is version {Version} of the model")]
     private partial void LogServing(string role, int? version);
 
@@ -150,19 +121,4 @@ internal sealed partial class CurrentModels(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "No model yet, rules decide alone: {Reason}")]
     private partial void LogMissing(string reason);
-}
-
-/// <summary>Models and policy at one moment.</summary>
-internal sealed record ModelsSnapshot
-{
-    /// <summary>Decides with the rules, unless there is a <see cref="Fallback"/>; null if there is none.</summary>
-    public ServedModel? Champion { get; init; }
-
-    /// <summary>Is asked without effect; null if there is none.</summary>
-    public ServedModel? Challenger { get; init; }
-
-    /// <summary>Why rules decide alone although there is a model; null if they do not.</summary>
-    public string? Fallback { get; init; }
-
-    public required CostPolicy Policy { get; init; }
 }

@@ -8,6 +8,38 @@ namespace Ecom.Fraud.Storage;
 /// <summary>Lists alerts, and takes in what the team does with them.</summary>
 internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
 {
+    // Alerts that were raised more than an hour apart have positions in that order: a time is found by position.
+    private const string Filtered = $"""
+        select {AlertRow.Columns}
+        from alerts
+        where position > @after
+            and (@State::text is null or state = @State)
+            and (@Severity::smallint is null or severity = @Severity)
+            and (@Decision::text is null or decision = @Decision)
+            and (@Customer::text is null or customer_id = @Customer or alert_id = any(array(
+                select alert_id from decisions join alert_payments using (payment_id)
+                where customer_id = @Customer)))
+            and (@Device::text is null or device_id = @Device or alert_id = any(array(
+                select alert_id from decisions join alert_payments using (payment_id)
+                where device_id = @Device and decision <> 'Allow')))
+            and (@Payment::text is null
+                or alert_id = (select alert_id from alert_payments where payment_id = @Payment))
+            and (@Order::text is null or alert_id = any(array(
+                select alert_id from decisions join alert_payments using (payment_id)
+                where order_id = @Order and decision <> 'Allow')))
+            and (@Reason::text is null or reason_codes @> array[@Reason])
+            and (@Assignee::text is null or assignee = @Assignee)
+            and (@CaseId::uuid is null or case_id = @CaseId)
+            and (@Since::timestamptz is null or raised_at >= @Since and position > coalesce((
+                select position from alerts where raised_at < @Since - interval '1 hour'
+                order by raised_at desc limit 1), 0))
+            and (@Until::timestamptz is null or raised_at < @Until and position <= coalesce((
+                select position from alerts where raised_at > @Until + interval '1 hour'
+                order by raised_at limit 1), (select max(position) from alerts)))
+        order by position
+        limit @limit
+        """;
+
     /// <summary>Alerts in the order of raising, after a position.</summary>
     /// <param name="filter">Which.</param>
     /// <param name="after">Position of the last one seen; 0 begins.</param>
@@ -16,40 +48,8 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
     public async Task<IReadOnlyList<Alert>> ListAsync(
         AlertFilter filter, long after, int limit, CancellationToken cancellation)
     {
-        // Alerts that were raised more than an hour apart have positions in that order: a time is found by position.
-        const string Sql = $"""
-            select {AlertRow.Columns}
-            from alerts
-            where position > @after
-                and (@State::text is null or state = @State)
-                and (@Severity::smallint is null or severity = @Severity)
-                and (@Decision::text is null or decision = @Decision)
-                and (@Customer::text is null or customer_id = @Customer or alert_id = any(array(
-                    select alert_id from decisions join alert_payments using (payment_id)
-                    where customer_id = @Customer)))
-                and (@Device::text is null or device_id = @Device or alert_id = any(array(
-                    select alert_id from decisions join alert_payments using (payment_id)
-                    where device_id = @Device and decision <> 'Allow')))
-                and (@Payment::text is null
-                    or alert_id = (select alert_id from alert_payments where payment_id = @Payment))
-                and (@Order::text is null or alert_id = any(array(
-                    select alert_id from decisions join alert_payments using (payment_id)
-                    where order_id = @Order and decision <> 'Allow')))
-                and (@Reason::text is null or reason_codes @> array[@Reason])
-                and (@Assignee::text is null or assignee = @Assignee)
-                and (@CaseId::uuid is null or case_id = @CaseId)
-                and (@Since::timestamptz is null or raised_at >= @Since and position > coalesce((
-                    select position from alerts where raised_at < @Since - interval '1 hour'
-                    order by raised_at desc limit 1), 0))
-                and (@Until::timestamptz is null or raised_at < @Until and position <= coalesce((
-                    select position from alerts where raised_at > @Until + interval '1 hour'
-                    order by raised_at limit 1), (select max(position) from alerts)))
-            order by position
-            limit @limit
-            """;
-
         var rows = await database.ReadFilteredAsync<AlertRow>(
-            Sql,
+            Filtered,
             new
             {
                 after,

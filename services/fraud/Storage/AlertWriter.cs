@@ -20,6 +20,17 @@ namespace Ecom.Fraud.Storage;
 /// </remarks>
 internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
 {
+    // An open alert takes one more payment in.
+    private const string JoinOpen = $"""
+        update alerts
+        set severity = @severity, decision = @hardest, score = @score, occurrences = @occurrences,
+            base_amount = @amount, version = version + 1, last_at = greatest(@LastAt, @at),
+            reason_codes = array(select distinct unnest(@codes)), dedup_base = @DedupBase,
+            ring_id = coalesce(@ringId, ring_id), ring_customers = coalesce(@ringCustomers, ring_customers)
+        where alert_id = @AlertId
+        returning {AlertRow.Columns}
+        """;
+
     private readonly AlertOptions _options = options.Value.Alerts;
     private readonly RingOptions _rings = options.Value.Rings;
 
@@ -166,16 +177,6 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
     private async Task<AlertNews> JoinAsync(
         NpgsqlConnection connection, AlertRow open, Suspicion suspicion, CancellationToken cancellation)
     {
-        const string Sql = $"""
-            update alerts
-            set severity = @severity, decision = @hardest, score = @score, occurrences = @occurrences,
-                base_amount = @amount, version = version + 1, last_at = greatest(@LastAt, @at),
-                reason_codes = array(select distinct unnest(@codes)), dedup_base = @DedupBase,
-                ring_id = coalesce(@ringId, ring_id), ring_customers = coalesce(@ringCustomers, ring_customers)
-            where alert_id = @AlertId
-            returning {AlertRow.Columns}
-            """;
-
         var (payment, decision) = (suspicion.Payment, suspicion.Decision);
         var known = Enum.Parse<FraudDecision>(open.Decision);
         var hardest = decision.Verdict > known ? decision.Verdict : known;
@@ -184,7 +185,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         var urgency = Severity.Of(hardest, score, occurrences, amount, open.BaseCurrency, _options);
         var isEscalated = urgency > open.Urgency;
         var now = await connection.QuerySingleAsync<AlertRow>(
-            Sql,
+            JoinOpen,
             new
             {
                 open.AlertId,

@@ -14,6 +14,23 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
     /// <summary>How many payments one run reads at most: more need a shorter time.</summary>
     public const int MostPayments = 2_000_000;
 
+    // Decisions of a time, each with its label as it was known at an instant and as it is now.
+    private const string Decided = $"""
+        select payment_id, attempted_at, base_amount, decision, decided_by,
+            model_version, model_score, model_anomaly, model_decision,
+            packed_vector, vector::text as vector, texts::text as texts, listed::text as listed,
+            (select fraud from labels
+             where labels.payment_id = decisions.payment_id and known_at <= @KnownAt
+             order by {LabelStore.Newest} limit 1) as fraud_then,
+            (select fraud from labels
+             where labels.payment_id = decisions.payment_id
+             order by {LabelStore.Newest} limit 1) as fraud_now
+        from decisions
+        where attempted_at >= @From and attempted_at < @To
+        order by attempted_at, payment_id
+        limit @MostPayments
+        """;
+
     // A run reads gigabytes: decisions must not wait for two of them.
     private readonly SemaphoreSlim _one = new(1, 1);
 
@@ -31,22 +48,6 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
         DateTimeOffset knownAt,
         CancellationToken cancellation)
     {
-        const string Sql = $"""
-            select payment_id, attempted_at, base_amount, decision, decided_by,
-                model_version, model_score, model_anomaly, model_decision,
-                packed_vector, vector::text as vector, texts::text as texts, listed::text as listed,
-                (select fraud from labels
-                 where labels.payment_id = decisions.payment_id and known_at <= @KnownAt
-                 order by {LabelStore.Newest} limit 1) as fraud_then,
-                (select fraud from labels
-                 where labels.payment_id = decisions.payment_id
-                 order by {LabelStore.Newest} limit 1) as fraud_now
-            from decisions
-            where attempted_at >= @From and attempted_at < @To
-            order by attempted_at, payment_id
-            limit @MostPayments
-            """;
-
         if (!await _one.WaitAsync(0, cancellation))
         {
             return null;
@@ -57,7 +58,7 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
             var test = new Backtest(rule);
             await using var connection = await database.OpenConnectionAsync(cancellation);
             var rows = connection.QueryUnbufferedAsync<Row>(
-                Sql,
+                Decided,
                 new { From = from.UtcDateTime, To = to.UtcDateTime, KnownAt = knownAt.UtcDateTime, MostPayments },
                 commandTimeout: 0);
             await foreach (var row in rows.WithCancellation(cancellation))

@@ -1,7 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Alerts;
-using Ecom.Fraud.Cases;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -18,6 +17,15 @@ internal static class CampaignAlerts
 {
     /// <summary>Most alerts that one payment gathers; the next one gathers more.</summary>
     private const int MostAlerts = 100;
+
+    // Open alerts of the rings or of their customers, about the time of a payment.
+    private const string FindOpen = """
+        select alert_id, case_id from alerts
+        where state = 'open' and last_at > @from and window_start < @to
+            and (ring_id = any(@Rings) or customer_id = any(@customers))
+        order by position
+        limit @MostAlerts
+        """;
 
     /// <summary>Gathers what is open.</summary>
     /// <param name="connection">With the open transaction.</param>
@@ -55,7 +63,7 @@ internal static class CampaignAlerts
         }
 
         var closed = await CloseAsync(connection, into, others, now, cancellation);
-        var cases = await MergeCasesAsync(
+        var cases = await CampaignCases.MergeAsync(
             connection, into.CaseId, [.. others.Select(row => row.CaseId).OfType<Guid>()], now, cancellation);
         Telemetry.AlertsMerged.Add(others.Length);
         return new GatheredAlerts(
@@ -65,13 +73,6 @@ internal static class CampaignAlerts
     private static async Task<IReadOnlyList<AlertRow>> LockAsync(
         NpgsqlConnection connection, Suspicion suspicion, TimeSpan window, CancellationToken cancellation)
     {
-        const string Find = """
-            select alert_id, case_id from alerts
-            where state = 'open' and last_at > @from and window_start < @to
-                and (ring_id = any(@Rings) or customer_id = any(@customers))
-            order by position
-            limit @MostAlerts
-            """;
         const string Lock = $"""
             select case_id from cases where case_id = any(@cases) order by case_id for update;
             select {AlertRow.Columns} from alerts
@@ -81,7 +82,7 @@ internal static class CampaignAlerts
             """;
 
         var found = await connection.QueryAsync<(Guid AlertId, Guid? CaseId)>(
-            Find,
+            FindOpen,
             new
             {
                 from = (suspicion.Payment.AttemptedAt - window).UtcDateTime,
@@ -136,45 +137,6 @@ internal static class CampaignAlerts
                 now = now.UtcDateTime,
             },
             cancellation)).OrderBy(row => row.Position);
-    }
-
-    // A case that somebody works on stays, empty as it is: nobody's work disappears while they are at it.
-    private static async Task<IReadOnlyList<NewEvent>> MergeCasesAsync(
-        NpgsqlConnection connection, Guid? into, Guid[] left, DateTimeOffset now, CancellationToken cancellation)
-    {
-        const string End = """
-            update cases
-            set state = 'merged', merged_into = @into, version = version + 1, changed_at = @now, locked_by = null,
-                locked_until = null, snoozed_until = null
-            where case_id = any(@left) and case_id <> @into and state in ('open', 'investigating')
-                and coalesce(locked_until < @now, true)
-                and not exists (select from alerts where alerts.case_id = cases.case_id)
-            returning case_id, version, state
-            """;
-        const string Take = """
-            update case_notes set case_id = @into where case_id = any(@ended);
-            update cases set version = version + 1, changed_at = @now where case_id = @into
-            returning case_id, version, state;
-            """;
-
-        var ended = await connection.QueryAsync<CaseJoin.Row>(
-            End, new { into, left, now = now.UtcDateTime }, cancellation);
-        if (ended.Count == 0)
-        {
-            return [];
-        }
-
-        var taken = await connection.QuerySingleAsync<CaseJoin.Row>(
-            Take, new { into, ended = ended.Select(row => row.CaseId).ToArray(), now = now.UtcDateTime }, cancellation);
-        return [.. ended.Append(taken).Select(row => CaseJoin.EventOf(new CaseEvent
-        {
-            CaseId = row.CaseId,
-            Version = row.Version,
-            Change = CaseAction.Merge,
-            State = row.State,
-            OtherCaseId = row == taken ? ended[0].CaseId : taken.CaseId,
-            At = now,
-        }))];
     }
 }
 

@@ -14,11 +14,46 @@ namespace Ecom.Fraud.Storage;
 internal sealed class CaseStore(
     NpgsqlDataSource database, AlertStore alerts, Outbox outbox, IOptions<FraudOptions> options, TimeProvider clock)
 {
+    // Alerts and notes of other cases go to one, and the others end.
+    private const string MoveInto = """
+        update alerts set case_id = @into where case_id = any(@others);
+        update case_notes set case_id = @into where case_id = any(@others);
+        update cases
+        set state = 'merged', merged_into = @into, version = version + 1, changed_at = @now, locked_by = null,
+            locked_until = null, snoozed_until = null
+        where case_id = any(@others);
+        update cases set version = version + 1, changed_at = @now where case_id = @into;
+        """;
+
     private readonly CaseOptions _options = options.Value.Cases;
 
     /// <summary>Cases in the order of opening, after a position.</summary>
     public async Task<IReadOnlyList<Case>> ListAsync(
         CaseFilter filter, long after, int limit, CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        var rows = await database.ReadFilteredAsync<CaseRow>(
+            ListSql(filter),
+            new
+            {
+                after,
+                limit,
+                filter.State,
+                filter.Assignee,
+                filter.Customer,
+                filter.Device,
+                Severity = (short?)filter.Severity,
+                filter.Snoozed,
+                filter.Overdue,
+                within = Enum.GetValues<FraudSeverity>()
+                    .Select(severity => _options.Within(severity).TotalSeconds).ToArray(),
+                now = now.UtcDateTime,
+            },
+            cancellation);
+        return [.. rows.Select(row => row.ToCase(_options, now))];
+    }
+
+    private static string ListSql(CaseFilter filter)
     {
         // What follows from a filter and is plain enough for an index: closed cases are many.
         var narrowed = string.Concat(
@@ -27,7 +62,7 @@ internal sealed class CaseStore(
             filter.Severity > FraudSeverity.Low
                 ? "and c.case_id in (select case_id from alerts where severity = @Severity)"
                 : "");
-        var sql = $"""
+        return $"""
             select {CaseRow.Columns}
             from cases c {CaseRow.Alerts}
             where c.position > @after {narrowed}
@@ -51,27 +86,6 @@ internal sealed class CaseStore(
             order by c.position
             limit @limit
             """;
-
-        var now = clock.GetUtcNow();
-        var rows = await database.ReadFilteredAsync<CaseRow>(
-            sql,
-            new
-            {
-                after,
-                limit,
-                filter.State,
-                filter.Assignee,
-                filter.Customer,
-                filter.Device,
-                Severity = (short?)filter.Severity,
-                filter.Snoozed,
-                filter.Overdue,
-                within = Enum.GetValues<FraudSeverity>()
-                    .Select(severity => _options.Within(severity).TotalSeconds).ToArray(),
-                now = now.UtcDateTime,
-            },
-            cancellation);
-        return [.. rows.Select(row => row.ToCase(_options, now))];
     }
 
     public async Task<Case?> FindAsync(Guid caseId, CancellationToken cancellation)
@@ -179,16 +193,6 @@ internal sealed class CaseStore(
     public async Task<Change<Case>> MergeAsync(
         Guid into, IReadOnlyCollection<Guid> others, Expected expected, string by, CancellationToken cancellation)
     {
-        const string Move = """
-            update alerts set case_id = @into where case_id = any(@others);
-            update case_notes set case_id = @into where case_id = any(@others);
-            update cases
-            set state = 'merged', merged_into = @into, version = version + 1, changed_at = @now, locked_by = null,
-                locked_until = null, snoozed_until = null
-            where case_id = any(@others);
-            update cases set version = version + 1, changed_at = @now where case_id = @into;
-            """;
-
         var now = Now();
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
@@ -205,6 +209,30 @@ internal sealed class CaseStore(
         }
 
         var target = rows.Single(row => row.CaseId == into);
+        if (RefusalToMerge(rows, target, by, now) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (expected.IsStale(target.Version))
+        {
+            return new Change<Case>(ChangeResult.Stale, target.ToCase(_options, now));
+        }
+
+        await connection.ExecuteAsync(
+            MoveInto, new { into, others = others.ToArray(), now = now.UtcDateTime }, cancellation);
+        await EventLog.HoldAsync(connection, cancellation);
+        await EventLog.AddAsync(
+            connection,
+            [.. rows.Select(row => CaseJoin.EventOf(MergedOf(row, into, others.First(), by, now)))],
+            cancellation);
+        var merged = await ReadAsync(connection, into, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return new Change<Case>(ChangeResult.Done, merged!.ToCase(_options, now));
+    }
+
+    private Change<Case>? RefusalToMerge(List<CaseRow> rows, CaseRow target, string by, DateTimeOffset now)
+    {
         if (rows.FirstOrDefault(row => row.LockedUntil > now && row.LockedBy != by) is { } locked)
         {
             return new Change<Case>(
@@ -217,21 +245,7 @@ internal sealed class CaseStore(
                 ChangeResult.Refused, target.ToCase(_options, now), $"{ended.CaseId} is {ended.State}, not open.");
         }
 
-        if (expected.IsStale(target.Version))
-        {
-            return new Change<Case>(ChangeResult.Stale, target.ToCase(_options, now));
-        }
-
-        await connection.ExecuteAsync(
-            Move, new { into, others = others.ToArray(), now = now.UtcDateTime }, cancellation);
-        await EventLog.HoldAsync(connection, cancellation);
-        await EventLog.AddAsync(
-            connection,
-            [.. rows.Select(row => CaseJoin.EventOf(MergedOf(row, into, others.First(), by, now)))],
-            cancellation);
-        var merged = await ReadAsync(connection, into, cancellation);
-        await transaction.CommitAsync(cancellation);
-        return new Change<Case>(ChangeResult.Done, merged!.ToCase(_options, now));
+        return null;
     }
 
     private static CaseEvent EventOf(CaseRow row, CaseCommand command, string by, DateTimeOffset now) => new()

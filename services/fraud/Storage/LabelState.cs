@@ -2,7 +2,6 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
-using Ecom.Fraud.Payments;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -15,6 +14,29 @@ namespace Ecom.Fraud.Storage;
 /// </remarks>
 internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures online)
 {
+    // Labels that wait to be counted, each with what the other labels of its payment said.
+    private const string Uncounted = """
+        select labels.position, labels.payment_id, labels.fraud, labels.known_at, earlier, before,
+               before_at, coalesce(labels.known_at < newest_at, false) as is_outdated
+        from labels
+        cross join lateral (
+            select (count(*) filter (where other.counted))::int as earlier,
+                   max(other.known_at) filter (
+                       where other.position < labels.position and other.source <> 'maturity') as newest_at
+            from labels other
+            where other.payment_id = labels.payment_id) as counts
+        left join lateral (
+            select other.fraud as before, other.known_at as before_at
+            from labels other
+            where other.payment_id = labels.payment_id and other.counted
+            order by other.position desc
+            limit 1) as last on true
+        where counted is null and position > @after and exists (
+            select from decisions where decisions.payment_id = labels.payment_id)
+        order by position
+        limit @limit
+        """;
+
     /// <summary>Counts labels that are not counted and whose payments are known, oldest first.</summary>
     /// <param name="after">Position behind which labels are looked at; 0 for all.</param>
     /// <param name="limit">How many at most.</param>
@@ -22,41 +44,19 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
     /// <returns>How many were counted.</returns>
     public async Task<int> CountAsync(long after, int limit, CancellationToken cancellation)
     {
-        const string Sql = """
-            select labels.position, labels.payment_id, labels.fraud, labels.known_at, earlier, before,
-                   before_at, coalesce(labels.known_at < newest_at, false) as is_outdated
-            from labels
-            cross join lateral (
-                select (count(*) filter (where other.counted))::int as earlier,
-                       max(other.known_at) filter (
-                           where other.position < labels.position and other.source <> 'maturity') as newest_at
-                from labels other
-                where other.payment_id = labels.payment_id) as counts
-            left join lateral (
-                select other.fraud as before, other.known_at as before_at
-                from labels other
-                where other.payment_id = labels.payment_id and other.counted
-                order by other.position desc
-                limit 1) as last on true
-            where counted is null and position > @after and exists (
-                select from decisions where decisions.payment_id = labels.payment_id)
-            order by position
-            limit @limit
-            """;
-
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await Locks.ShareErasureAsync(connection, cancellation);
-        var rows = await connection.QueryAsync<Row>(Sql, new { after, limit }, cancellation);
+        var rows = await connection.QueryAsync<LabelRow>(Uncounted, new { after, limit }, cancellation);
         if (rows.Count == 0)
         {
             return 0;
         }
 
-        var news = NewsIn(rows);
+        var news = LabelEvents.NewsIn(rows);
         var payments = await PaymentLedger.ReadManyAsync(
             connection, [.. news.Select(row => row.PaymentId).Distinct()], cancellation);
-        var counted = MessagesOf(payments, news);
+        var counted = LabelEvents.MessagesOf(payments, news);
         await using var batch = new NpgsqlBatch(connection);
         RecentChanges.Note(batch, counted);
         if (batch.BatchCommands.Count > 0)
@@ -89,54 +89,13 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
             order by position
             """;
 
-        var rows = await connection.QueryAsync<Row>(
+        var rows = await connection.QueryAsync<LabelRow>(
             Sql, new { ids = payments.Select(payment => payment.PaymentId).ToArray() }, cancellation);
-        return FraudFeatures.Set.Fold(MessagesOf(payments, NewsIn(rows)));
-    }
-
-    // What differs from the verdict before it, of each payment in the order of arrival.
-    private static Row[] NewsIn(IEnumerable<Row> rows)
-    {
-        var last = new Dictionary<string, Row>(StringComparer.Ordinal);
-        var news = new List<Row>();
-        foreach (var row in rows)
-        {
-            var next = last.TryGetValue(row.PaymentId, out var before)
-                ? row with { Earlier = before.Earlier + 1, Before = before.Fraud, BeforeAt = before.KnownAt }
-                : row;
-            if (next.Before != next.Fraud && !next.IsOutdated)
-            {
-                news.Add(next);
-                last[row.PaymentId] = next;
-            }
-        }
-
-        return [.. news];
-    }
-
-    private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] MessagesOf(
-        IEnumerable<PaymentAttempted> payments, IEnumerable<Row> labels)
-    {
-        var events = payments.ToDictionary(payment => payment.PaymentId, PaymentVector.EventOf);
-        return
-        [
-            .. labels.Select(label => EventsOf(events[label.PaymentId], label))
-                .Select(told => KeyValuePair.Create(told[0].Id, told)),
-        ];
-    }
-
-    // The first two verdicts differ, and have ids that say which they are.
-    private static IReadOnlyList<ShopEvent> EventsOf(ShopEvent payment, Row label)
-    {
-        var told = PaymentVector.LabelOf(payment, label.Fraud, label.KnownAt);
-        told = label.Earlier < 2 ? told : told with { Id = PaymentIds.LabelAgain(label.PaymentId, label.Earlier) };
-        return label is { Fraud: false, Before: true, BeforeAt: { } at }
-            ? [told, PaymentVector.LabelOf(payment, fraud: true, at) with { TakesBack = true }]
-            : [told];
+        return FraudFeatures.Set.Fold(LabelEvents.MessagesOf(payments, LabelEvents.NewsIn(rows)));
     }
 
     private static Task NoteAsync(
-        NpgsqlConnection connection, List<Row> rows, Row[] counted, CancellationToken cancellation)
+        NpgsqlConnection connection, List<LabelRow> rows, LabelRow[] counted, CancellationToken cancellation)
     {
         const string Sql = """
             update labels set counted = position = any(@counted) where position = any(@positions)
@@ -150,27 +109,5 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
                 counted = counted.Select(row => row.Position).ToArray(),
             },
             cancellation);
-    }
-
-    private sealed record Row
-    {
-        public required long Position { get; init; }
-
-        public required string PaymentId { get; init; }
-
-        public required bool Fraud { get; init; }
-
-        public required DateTimeOffset KnownAt { get; init; }
-
-        /// <summary>How many verdicts on the payment counted before.</summary>
-        public required int Earlier { get; init; }
-
-        /// <summary>The last of them; null if there was none.</summary>
-        public bool? Before { get; init; }
-
-        public DateTimeOffset? BeforeAt { get; init; }
-
-        /// <summary>A newer verdict arrived before this one, as with a late file; silence is no verdict.</summary>
-        public bool IsOutdated { get; init; }
     }
 }

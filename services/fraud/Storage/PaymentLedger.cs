@@ -1,6 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json;
-using Ecom.Contracts;
 using Ecom.Contracts.Payments;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
@@ -27,7 +25,7 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
     {
         const string Sql = $"select {Columns} from decisions where payment_id = @paymentId";
 
-        return (await connection.QuerySingleAsync<Row>(Sql, new { paymentId }, cancellation)).ToPayment();
+        return (await connection.QuerySingleAsync<PaymentRow>(Sql, new { paymentId }, cancellation)).ToPayment();
     }
 
     /// <summary>Those of some payments that were decided.</summary>
@@ -36,7 +34,7 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
     {
         const string Sql = $"select {Columns} from decisions where payment_id = any(@paymentIds)";
 
-        var rows = await connection.QueryAsync<Row>(Sql, new { paymentIds }, cancellation);
+        var rows = await connection.QueryAsync<PaymentRow>(Sql, new { paymentIds }, cancellation);
         return [.. rows.Select(row => row.ToPayment())];
     }
 
@@ -71,7 +69,7 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
     {
         const string Sql = $"select {Columns} from decisions where payment_id > @After";
 
-        var rows = await connection.QueryAsync<Row>(
+        var rows = await connection.QueryAsync<PaymentRow>(
             range.Last is null ? Sql : $"{Sql} and payment_id <= @Last", range, cancellation);
         return [.. rows.Select(row => row.ToPayment())];
     }
@@ -89,77 +87,8 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
                 select payment_id from uncounted where since < @Before order by payment_id limit @limit))
             """;
 
-        var rows = await database.QueryAsync<Row>(Sql, new { Before = before.UtcDateTime, limit }, cancellation);
+        var rows = await database.QueryAsync<PaymentRow>(Sql, new { Before = before.UtcDateTime, limit }, cancellation);
         return [.. rows.Select(row => row.ToPayment())];
-    }
-
-    private sealed record Row
-    {
-        public required string PaymentId { get; init; }
-
-        public required string? CustomerId { get; init; }
-
-        public required string? AnonymousId { get; init; }
-
-        public required string? CardHash { get; init; }
-
-        public required string? DeviceId { get; init; }
-
-        public required string? IpHash { get; init; }
-
-        public required long BaseAmount { get; init; }
-
-        public required string BaseCurrency { get; init; }
-
-        public required DateTimeOffset AttemptedAt { get; init; }
-
-        public required bool? Succeeded { get; init; }
-
-        public required string Texts { get; init; }
-
-        public PaymentAttempted ToPayment()
-        {
-            var texts = JsonSerializer.Deserialize<Dictionary<string, string>>(Texts)!;
-            return new PaymentAttempted
-            {
-                EventId = Guid.Empty,
-                PaymentId = PaymentId,
-                CustomerId = CustomerId,
-                AnonymousId = AnonymousId,
-                CardHash = CardHash,
-                CardCountry = texts.GetValueOrDefault("card_country"),
-                EmailHash = texts.GetValueOrDefault("email"),
-                EmailDomain = texts.GetValueOrDefault("email_domain"),
-                BillingCountry = texts.GetValueOrDefault("billing_country"),
-                ShippingCountry = texts.GetValueOrDefault("shipping_country"),
-                BillingAddressHash = texts.GetValueOrDefault("billing_address"),
-                ShippingAddressHash = texts.GetValueOrDefault("shipping_address"),
-                TerminalId = texts.GetValueOrDefault("terminal"),
-                CardBin = texts.GetValueOrDefault("card_bin"),
-                CardFunding = texts.GetValueOrDefault("card_funding"),
-                AddressCheck = texts.GetValueOrDefault("address_check"),
-                CodeCheck = texts.GetValueOrDefault("code_check"),
-                Authentication = texts.GetValueOrDefault("authentication"),
-                Amount = new Money
-                {
-                    Amount = BaseAmount,
-                    Currency = BaseCurrency,
-                    BaseAmount = BaseAmount,
-                    BaseCurrency = BaseCurrency,
-                },
-                Succeeded = Succeeded,
-                Source = new Source
-                {
-                    DeviceId = DeviceId,
-                    IpHash = IpHash,
-                    IpNetworkHash = texts.GetValueOrDefault("ip_network"),
-                    IpCountry = texts.GetValueOrDefault("ip_country"),
-                },
-                AttemptedAt = AttemptedAt,
-                ReceivedAt = AttemptedAt,
-                PartitionKey = CustomerId ?? AnonymousId ?? PaymentId,
-            };
-        }
     }
 }
 

@@ -1,8 +1,6 @@
 using System.Text.Json;
-using Ecom.Algorithms.Classification;
 using Ecom.Contracts.Models;
 using Ecom.Fraud.Payments;
-using Ecom.Fraud.Scoring;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Storage;
 using Microsoft.Extensions.Options;
@@ -20,7 +18,6 @@ namespace Ecom.Fraud.Storage;
 /// </remarks>
 internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOptions<FraudOptions> options)
 {
-    private const int Bins = 10;
     private static readonly TimeSpan _window = TimeSpan.FromDays(7);
 
     /// <summary>Measures the newest window whose labels have matured, if it was not yet.</summary>
@@ -39,11 +36,7 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
         }
 
         var judged = await ReadAsync(connection, to - _window, to, cancellation);
-        var measured = judged.SelectMany(OpinionsOf)
-            .GroupBy(scored => scored.Version)
-            .Select(version => Measure(version.Key, [.. version], to))
-            .OfType<ModelOutcomesMeasured>()
-            .ToArray();
+        var measured = ScoreQuality.Of(judged, to - _window, to);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         foreach (var outcomes in measured)
         {
@@ -66,42 +59,6 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
 
         var rows = await database.QueryAsync<OutcomeRow>(Sql, new { limit }, cancellation);
         return [.. rows.Select(row => row.ToOutcomes())];
-    }
-
-    private static IEnumerable<ScoredLabel> OpinionsOf(JudgedRow row)
-    {
-        if (row.ModelVersion is { } version)
-        {
-            yield return new ScoredLabel(version, row.ModelScore!.Value, row.Fraud);
-        }
-
-        if (row.ChallengerVersion is { } challenger)
-        {
-            yield return new ScoredLabel(challenger, row.ChallengerScore!.Value, row.Fraud);
-        }
-    }
-
-    private static ModelOutcomesMeasured? Measure(int version, ScoredLabel[] payments, DateTimeOffset to)
-    {
-        var scores = Array.ConvertAll(payments, payment => payment.Score);
-        var labels = Array.ConvertAll(payments, payment => payment.Fraud);
-        return labels.Distinct().Count() < 2 ? null : new ModelOutcomesMeasured
-        {
-            Model = CurrentModels.Name,
-            Version = version,
-            Metrics = new Dictionary<string, double>
-            {
-                ["ap"] = BinaryMetrics.AveragePrecision(scores, labels),
-                ["auc"] = BinaryMetrics.Auc(scores, labels),
-                ["brier"] = BinaryMetrics.Brier(scores, labels),
-                ["logLoss"] = BinaryMetrics.LogLoss(scores, labels),
-                ["ece"] = BinaryMetrics.CalibrationError(scores, scores, labels, 1, Bins),
-                ["frauds"] = labels.Count(label => label),
-            },
-            SampleSize = labels.Length,
-            From = to - _window,
-            To = to,
-        };
     }
 
     private async Task<List<JudgedRow>> ReadAsync(
@@ -159,21 +116,6 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
             cancellation);
     }
 
-    private readonly record struct ScoredLabel(int Version, double Score, bool Fraud);
-
-    private sealed record JudgedRow
-    {
-        public required int? ModelVersion { get; init; }
-
-        public required double? ModelScore { get; init; }
-
-        public required int? ChallengerVersion { get; init; }
-
-        public required double? ChallengerScore { get; init; }
-
-        public required bool Fraud { get; init; }
-    }
-
     private sealed record OutcomeRow
     {
         public required int Version { get; init; }
@@ -195,19 +137,4 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
             Payments = Sample,
         };
     }
-}
-
-/// <summary>How true the scores of a version were over a week of payments.</summary>
-internal sealed record ModelOutcomes
-{
-    public required int Version { get; init; }
-
-    public required DateTimeOffset From { get; init; }
-
-    public required DateTimeOffset To { get; init; }
-
-    public required IReadOnlyDictionary<string, double> Metrics { get; init; }
-
-    /// <summary>Payments with a label that it rests on.</summary>
-    public required int Payments { get; init; }
 }

@@ -1,0 +1,58 @@
+using Ecom.Algorithms.Classification;
+using Ecom.Contracts.Models;
+using Ecom.Fraud.Scoring;
+
+namespace Ecom.Fraud.Storage;
+
+/// <summary>How true the scores of each version were, by the labels of their payments.</summary>
+internal static class ScoreQuality
+{
+    private const int Bins = 10;
+
+    /// <summary>Measures the versions that judged both frauds and genuine payments in a window.</summary>
+    public static ModelOutcomesMeasured[] Of(IEnumerable<JudgedRow> judged, DateTimeOffset from, DateTimeOffset to) =>
+        judged.SelectMany(OpinionsOf)
+            .GroupBy(scored => scored.Version)
+            .Select(version => Measure(version.Key, [.. version], from, to))
+            .OfType<ModelOutcomesMeasured>()
+            .ToArray();
+
+    private static IEnumerable<ScoredLabel> OpinionsOf(JudgedRow row)
+    {
+        if (row.ModelVersion is { } version)
+        {
+            yield return new ScoredLabel(version, row.ModelScore!.Value, row.Fraud);
+        }
+
+        if (row.ChallengerVersion is { } challenger)
+        {
+            yield return new ScoredLabel(challenger, row.ChallengerScore!.Value, row.Fraud);
+        }
+    }
+
+    private static ModelOutcomesMeasured? Measure(
+        int version, ScoredLabel[] payments, DateTimeOffset from, DateTimeOffset to)
+    {
+        var scores = Array.ConvertAll(payments, payment => payment.Score);
+        var labels = Array.ConvertAll(payments, payment => payment.Fraud);
+        return labels.Distinct().Count() < 2 ? null : new ModelOutcomesMeasured
+        {
+            Model = CurrentModels.Name,
+            Version = version,
+            Metrics = new Dictionary<string, double>
+            {
+                ["ap"] = BinaryMetrics.AveragePrecision(scores, labels),
+                ["auc"] = BinaryMetrics.Auc(scores, labels),
+                ["brier"] = BinaryMetrics.Brier(scores, labels),
+                ["logLoss"] = BinaryMetrics.LogLoss(scores, labels),
+                ["ece"] = BinaryMetrics.CalibrationError(scores, scores, labels, 1, Bins),
+                ["frauds"] = labels.Count(label => label),
+            },
+            SampleSize = labels.Length,
+            From = from,
+            To = to,
+        };
+    }
+
+    private readonly record struct ScoredLabel(int Version, double Score, bool Fraud);
+}
