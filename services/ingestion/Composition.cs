@@ -35,25 +35,7 @@ internal static class Composition
             .ValidateOnStart();
 
         var services = builder.Services;
-        services.AddSingleton(provider => new PersonalData(Convert.FromBase64String(
-            provider.GetRequiredService<IOptions<PrivacyOptions>>().Value.HashKey)));
-        services.AddSingleton(MoneyOfShop);
-        services.AddSingleton(provider => new EventVocabulary(
-            provider.GetRequiredService<MoneyConverter>(),
-            provider.GetRequiredService<PersonalData>(),
-            OptionsOf(provider).MaxOrderLines,
-            OptionsOf(provider).Traits));
-        services.AddSingleton(provider => new EventReader(
-            provider.GetRequiredService<EventVocabulary>(),
-            provider.GetRequiredService<PersonalData>(),
-            OptionsOf(provider).MaxEventBytes,
-            OptionsOf(provider).MaxDepth));
-        services.AddSingleton(provider => new ProductReader(
-            provider.GetRequiredService<MoneyConverter>(),
-            provider.GetRequiredService<PersonalData>(),
-            OptionsOf(provider).MaxEventBytes,
-            OptionsOf(provider).MaxDepth));
-
+        services.AddReaders();
         services.AddHostedService<LogContinuation>();
         services.AddSingleton<EventPartitions>();
         services.AddSingleton<Counters>();
@@ -92,6 +74,29 @@ internal static class Composition
 
         IReadOnlyList<CurrencyRate> RatesOf(ShopOptions described) =>
             OptionsOf(provider).Rates is { Count: > 0 } own ? own : described.Rates;
+    }
+
+    // How bytes become messages.
+    private static void AddReaders(this IServiceCollection services)
+    {
+        services.AddSingleton(provider => new PersonalData(Convert.FromBase64String(
+            provider.GetRequiredService<IOptions<PrivacyOptions>>().Value.HashKey)));
+        services.AddSingleton(MoneyOfShop);
+        services.AddSingleton(provider => new EventVocabulary(
+            provider.GetRequiredService<MoneyConverter>(),
+            provider.GetRequiredService<PersonalData>(),
+            OptionsOf(provider).MaxOrderLines,
+            OptionsOf(provider).Traits));
+        services.AddSingleton(provider => new EventReader(
+            provider.GetRequiredService<EventVocabulary>(),
+            provider.GetRequiredService<PersonalData>(),
+            OptionsOf(provider).MaxEventBytes,
+            OptionsOf(provider).MaxDepth));
+        services.AddSingleton(provider => new ProductReader(
+            provider.GetRequiredService<MoneyConverter>(),
+            provider.GetRequiredService<PersonalData>(),
+            OptionsOf(provider).MaxEventBytes,
+            OptionsOf(provider).MaxDepth));
     }
 
     // How requests become bytes in memory, and verdicts answers.

@@ -33,10 +33,10 @@ internal static class FormatEndpoints
             return await intake.TakeManyAsync(context, BatchSlicer.SliceArray, Read, cancellation);
         }
 
-        if (CloudEvents.IsBinary(request))
+        if (BinaryCloudEvents.IsBinary(request))
         {
             return await intake.TakeOneAsync(
-                context, (data, receipt) => Read(CloudEvents.Gather(request, data), receipt), cancellation);
+                context, (data, receipt) => Read(BinaryCloudEvents.Gather(request, data), receipt), cancellation);
         }
 
         return request.ContentType?.StartsWith(CloudEvents.One, StringComparison.OrdinalIgnoreCase) is true

@@ -15,8 +15,7 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">The body is not JSON, or not an object with an array <c>batch</c>.</exception>
     public static Batch Slice(ReadOnlyMemory<byte> body, string arrayName = "batch")
     {
-        // Depth is limited for each event; the reader keeps one bit per level, so that deep nonsense is only scanned.
-        var reader = new Utf8JsonReader(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
+        var reader = ReaderOf(body);
         Read(ref reader);
         if (reader.TokenType != JsonTokenType.StartObject)
         {
@@ -64,7 +63,7 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">The body is none.</exception>
     public static Batch SliceArray(ReadOnlyMemory<byte> body)
     {
-        var reader = new Utf8JsonReader(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
+        var reader = ReaderOf(body);
         var events = SliceArray(ref reader, body, "The body");
         return reader.Read()
             ? throw new JsonException("Something follows the JSON array.")
@@ -75,7 +74,7 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">The body is not JSON.</exception>
     public static string? FindKey(ReadOnlyMemory<byte> body)
     {
-        var reader = new Utf8JsonReader(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
+        var reader = ReaderOf(body);
         Read(ref reader);
         if (reader.TokenType != JsonTokenType.StartObject)
         {
@@ -104,7 +103,7 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">It is not.</exception>
     public static void Check(ReadOnlyMemory<byte> body)
     {
-        var reader = new Utf8JsonReader(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
+        var reader = ReaderOf(body);
         Read(ref reader);
         reader.Skip();
         if (reader.Read())
@@ -112,6 +111,10 @@ internal static class BatchSlicer
             throw new JsonException("Something follows the JSON value.");
         }
     }
+
+    // Depth is limited for each event; the reader keeps one bit per level, so that deep nonsense is only scanned.
+    private static Utf8JsonReader ReaderOf(ReadOnlyMemory<byte> body) =>
+        new(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
 
     private static List<ReadOnlyMemory<byte>> SliceArray(
         ref Utf8JsonReader reader, ReadOnlyMemory<byte> body, string what)

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Privacy;
 
@@ -9,57 +8,12 @@ namespace Ecom.Ingestion.Envelopes;
 
 /// <summary>What may be kept of an event that was refused: itself, with personal values sealed or masked.</summary>
 /// <remarks>A sealed value reads as the clear one would when the event is replayed; a masked one is gone.</remarks>
-internal static partial class Redaction
+internal static class Redaction
 {
     public const string Mask = "***";
 
-    private const int FewestCardDigits = 14;
-
     private static readonly HashSet<string> _plainTraits =
         new(StringComparer.OrdinalIgnoreCase) { "country", "createdAt", "created_at", "purpose", "granted", "at" };
-
-    private static readonly HashSet<string> _masked = new(StringComparer.OrdinalIgnoreCase)
-    {
-        "firstName", "lastName", "first_name", "last_name", "full_name", "fullName", "username", "address", "street",
-        "birthday", "date_of_birth", "iban", "account_number", "cvv", "cvc", "password", "token",
-    };
-
-    /// <summary>Whether a field of this name is personal in every event.</summary>
-    public static bool IsPersonal(string name) => _masked.Contains(name);
-
-    /// <summary>Whether the values of a field are only ever kept as keyed hashes, by its name.</summary>
-    /// <param name="name">The field.</param>
-    /// <param name="clean">The value as clean text.</param>
-    /// <param name="personal">Makes the hash.</param>
-    /// <param name="hashed">The hash; null if the value cannot be read.</param>
-    public static bool IsHashed(string name, string? clean, PersonalData personal, out HashedValue? hashed)
-    {
-        var isPersonal = true;
-        hashed = name.ToUpperInvariant() switch
-        {
-            "EMAIL" => personal.Email(clean),
-            "PHONE" => personal.Opaque(PersonalKind.Phone, clean),
-            "IP" => personal.Ip(clean),
-            "CARD_NUMBER" or "CARDNUMBER" => personal.CardNumber(clean),
-            "CARD_FINGERPRINT" => personal.Card(clean),
-            "BILLING_ADDRESS" or "SHIPPING_ADDRESS" => personal.Address(clean),
-            _ => Otherwise(out isPersonal),
-        };
-        return isPersonal;
-    }
-
-    /// <summary>A text without clear addresses of e-mail, numbers of cards and of phones.</summary>
-    public static string Masked(string text, PersonalData personal)
-    {
-        if (Phone().IsMatch(text) || IsCard(text, personal))
-        {
-            return Mask;
-        }
-
-        return text.Contains('@', StringComparison.Ordinal)
-            ? Email().Replace(text, found => personal.Email(found.Value)?.Hash ?? Mask)
-            : text;
-    }
 
     /// <summary>The event as JSON that holds no clear e-mail, phone, address, card or IP.</summary>
     /// <param name="root">The event, or a line of it.</param>
@@ -142,16 +96,16 @@ internal static partial class Redaction
             return;
         }
 
-        if (IsHashed(name, CleanText.Clean(text), personal, out var hashed))
+        if (PersonalValues.IsHashed(name, CleanText.Clean(text), personal, out var hashed))
         {
             writer.WriteStringValue(hashed is null ? Mask : personal.Seal(hashed));
         }
-        else if (_masked.Contains(name) || (inTraits && !_plainTraits.Contains(name)))
+        else if (PersonalValues.IsPersonal(name) || (inTraits && !_plainTraits.Contains(name)))
         {
             writer.WriteStringValue(Mask);
         }
-        else if (!name.EndsWith("id", StringComparison.OrdinalIgnoreCase) && Masked(text, personal) is var masked
-            && masked != text)
+        else if (!name.EndsWith("id", StringComparison.OrdinalIgnoreCase)
+            && PersonalValues.Masked(text, personal) is var masked && masked != text)
         {
             writer.WriteStringValue(masked);
         }
@@ -166,17 +120,6 @@ internal static partial class Redaction
         }
     }
 
-    // Barcodes have 13 digits at most, and no card in use has so few.
-    private static bool IsCard(string text, PersonalData personal) =>
-        text.Length >= FewestCardDigits && text.Count(char.IsAsciiDigit) >= FewestCardDigits
-        && PersonalData.IsCardNumber(text) && personal.CardNumber(text)?.Derived is not null;
-
-    private static HashedValue? Otherwise(out bool isPersonal)
-    {
-        isPersonal = false;
-        return null;
-    }
-
     private static string? Readable(JsonElement value)
     {
         try
@@ -188,10 +131,4 @@ internal static partial class Redaction
             return null;
         }
     }
-
-    [GeneratedRegex(@"[^\s@<>(),;:""]+@[^\s@<>(),;:""]+\.[^\s@<>(),;:"".]+", RegexOptions.CultureInvariant)]
-    private static partial Regex Email();
-
-    [GeneratedRegex(@"^\+[0-9][0-9 ()/.-]{6,}\z", RegexOptions.CultureInvariant)]
-    private static partial Regex Phone();
 }

@@ -16,32 +16,10 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
     public const string One = "application/cloudevents+json";
     public const string Many = "application/cloudevents-batch+json";
 
-    private const string HeaderPrefix = "ce-";
     private const int MostWords = 6;
 
     // What data may say of the sender, besides what happened.
     private static readonly string[] _ofSender = ["userId", "anonymousId", "context", "traits"];
-
-    /// <summary>Whether a request carries one event whose attributes are headers.</summary>
-    public static bool IsBinary(HttpRequest request) => request.Headers.ContainsKey("ce-type");
-
-    /// <summary>An event in JSON out of a request in binary mode.</summary>
-    public static ReadOnlyMemory<byte> Gather(HttpRequest request, ReadOnlyMemory<byte> data) => RawJson.Write(to =>
-    {
-        to.WriteStartObject();
-        foreach (var (name, value) in request.Headers)
-        {
-            if (name.StartsWith(HeaderPrefix, StringComparison.OrdinalIgnoreCase))
-            {
-                to.WriteString(
-                    name[HeaderPrefix.Length..].ToLowerInvariant(), Uri.UnescapeDataString(value.ToString()));
-            }
-        }
-
-        to.WritePropertyName("data");
-        to.WriteRawValue(data.Span, skipInputValidation: true);
-        to.WriteEndObject();
-    });
 
     /// <summary>The event in Segment's format; what is no CloudEvent stays as it is, to be refused.</summary>
     public ReadOnlyMemory<byte> Translate(ReadOnlyMemory<byte> json)

@@ -34,22 +34,6 @@ internal static class GoogleAnalytics
         ["refund"] = "Order Refunded",
     }.ToFrozenDictionary();
 
-    // One of these tells of several products at once; here each has an event of its own.
-    private static readonly FrozenSet<string> _aboutOneProduct = FrozenSet.Create(
-        "view_item", "select_item", "add_to_cart", "remove_from_cart", "add_to_wishlist");
-
-    private static readonly FrozenDictionary<string, string> _ofItem = new Dictionary<string, string>
-    {
-        ["item_id"] = "product_id",
-        ["item_name"] = "name",
-        ["item_brand"] = "brand",
-        ["item_variant"] = "variant",
-        ["index"] = "position",
-    }.ToFrozenDictionary();
-
-    private static readonly string[] _categories =
-        ["item_category", "item_category2", "item_category3", "item_category4", "item_category5"];
-
     /// <summary>The events of a request.</summary>
     /// <param name="body">The request.</param>
     /// <param name="most">Events that are wanted; one more shows that there are more.</param>
@@ -80,19 +64,12 @@ internal static class GoogleAnalytics
             ? null
             : Convert.ToHexStringLower(SHA256.HashData(body.Span))[..32];
         var events = root.Find("events").EnumerateArray()
-            .SelectMany(one => ProductsOf(one).Select(product => (one, product)))
+            .SelectMany(one => GoogleParameters.ProductsOf(one).Select(product => (one, product)))
             .Take(most + 1)
             .Select((pair, i) => RawJson.Write(to => WriteEvent(
                 to, root, pair.one, pair.product, request is null ? null : $"{request}-{i}")));
         return new Batch([.. events], null, null);
     }
-
-    // An event about several products becomes one for each.
-    private static IEnumerable<JsonElement> ProductsOf(JsonElement one) =>
-        one.Find("params").Find("items") is { ValueKind: JsonValueKind.Array } items
-        && _aboutOneProduct.Contains(one.FindText("name") ?? "")
-            ? items.EnumerateArray().DefaultIfEmpty()
-            : [default];
 
     private static void WriteEvent(
         Utf8JsonWriter to, JsonElement request, JsonElement one, JsonElement product, string? messageId)
@@ -122,75 +99,16 @@ internal static class GoogleAnalytics
         to.WriteStartObject("properties");
         if (product.ValueKind == JsonValueKind.Undefined)
         {
-            WriteParameters(to, parameters, isOrder: name is "purchase" or "refund");
+            GoogleParameters.Write(to, parameters, isOrder: name is "purchase" or "refund");
         }
         else
         {
             to.Copy("currency", Shared(parameters, "currency"));
-            WriteItem(to, product);
+            GoogleParameters.WriteItem(to, product);
         }
 
         to.WriteEndObject();
         to.WriteEndObject();
-    }
-
-    private static void WriteParameters(Utf8JsonWriter to, JsonElement parameters, bool isOrder)
-    {
-        foreach (var (name, value) in parameters.Entries())
-        {
-            switch (name)
-            {
-                case "items" when value.ValueKind == JsonValueKind.Array:
-                    to.WriteStartArray("products");
-                    foreach (var item in value.EnumerateArray())
-                    {
-                        to.WriteStartObject();
-                        WriteItem(to, item);
-                        to.WriteEndObject();
-                    }
-
-                    to.WriteEndArray();
-                    break;
-                case "page_location":
-                    Uri.TryCreate(parameters.FindText(name), UriKind.Absolute, out var page);
-                    to.WriteString("path", page?.AbsolutePath);
-                    break;
-                case "transaction_id":
-                    to.Copy("order_id", value);
-                    break;
-                case "value" when isOrder:
-                    // What the goods cost after discounts, without shipping and tax.
-                    to.Copy("subtotal", value);
-                    break;
-                case "search_term":
-                    to.Copy("query", value);
-                    break;
-                default:
-                    to.Copy(name, value);
-                    break;
-            }
-        }
-    }
-
-    private static void WriteItem(Utf8JsonWriter to, JsonElement item)
-    {
-        if (item.Find("item_id").ValueKind == JsonValueKind.Undefined)
-        {
-            // Google asks for one of the two.
-            to.Copy("product_id", item.Find("item_name"));
-        }
-
-        foreach (var (name, value) in item.Entries().Where(field => !_categories.Contains(field.Name)))
-        {
-            to.Copy(_ofItem.GetValueOrDefault(name, name), value);
-        }
-
-        var levels = _categories.Select(name => item.FindText(name)).Where(level => !string.IsNullOrEmpty(level))
-            .ToArray();
-        if (levels.Length > 0)
-        {
-            to.WriteString("category", string.Join(" / ", levels));
-        }
     }
 
     private static void WriteTime(Utf8JsonWriter to, JsonElement microseconds)

@@ -9,6 +9,32 @@ namespace Ecom.Ingestion.Storage;
 /// <summary>Who is who: tables identities (anonymous → known) and customers.</summary>
 internal static class CustomerStore
 {
+    // What is said of a customer replaces what was; region and city only together.
+    private const string Upsert = """
+        insert into customers as c
+            (customer_id, country, region, city, birth_year, gender, traits, email_hash, email_domain, phone_hash,
+             registered_at, changed_at)
+        select id, country, region, city, birth_year, gender, traits::jsonb, email_hash, email_domain, phone_hash,
+               registered_at, changed_at
+        from unnest(@Ids, @Countries, @Regions, @Cities, @BirthYears, @Genders, @Traits, @EmailHashes,
+                    @EmailDomains, @PhoneHashes, @RegisteredAt, @ChangedAt)
+            as said (id, country, region, city, birth_year, gender, traits, email_hash, email_domain, phone_hash,
+                     registered_at, changed_at)
+        on conflict (customer_id) do update
+        set country = coalesce(excluded.country, c.country),
+            region = case when excluded.region is null and excluded.city is null then c.region
+                          else excluded.region end,
+            city = case when excluded.region is null and excluded.city is null then c.city else excluded.city end,
+            birth_year = coalesce(excluded.birth_year, c.birth_year),
+            gender = coalesce(excluded.gender, c.gender),
+            traits = c.traits || excluded.traits,
+            email_hash = coalesce(excluded.email_hash, c.email_hash),
+            email_domain = coalesce(excluded.email_domain, c.email_domain),
+            phone_hash = coalesce(excluded.phone_hash, c.phone_hash),
+            registered_at = coalesce(excluded.registered_at, c.registered_at),
+            changed_at = greatest(excluded.changed_at, c.changed_at)
+        """;
+
     /// <summary>Links browsers to customers in the open transaction.</summary>
     /// <returns>The links that are new.</returns>
     public static async Task<IReadOnlySet<(string AnonymousId, string CustomerId)>> LinkAsync(
@@ -49,31 +75,6 @@ internal static class CustomerStore
     public static async Task WriteAsync(
         NpgsqlConnection connection, IEnumerable<ReadEvent> identified, CancellationToken cancellation)
     {
-        const string Sql = """
-            insert into customers as c
-                (customer_id, country, region, city, birth_year, gender, traits, email_hash, email_domain, phone_hash,
-                 registered_at, changed_at)
-            select id, country, region, city, birth_year, gender, traits::jsonb, email_hash, email_domain, phone_hash,
-                   registered_at, changed_at
-            from unnest(@Ids, @Countries, @Regions, @Cities, @BirthYears, @Genders, @Traits, @EmailHashes,
-                        @EmailDomains, @PhoneHashes, @RegisteredAt, @ChangedAt)
-                as said (id, country, region, city, birth_year, gender, traits, email_hash, email_domain, phone_hash,
-                         registered_at, changed_at)
-            on conflict (customer_id) do update
-            set country = coalesce(excluded.country, c.country),
-                region = case when excluded.region is null and excluded.city is null then c.region
-                              else excluded.region end,
-                city = case when excluded.region is null and excluded.city is null then c.city else excluded.city end,
-                birth_year = coalesce(excluded.birth_year, c.birth_year),
-                gender = coalesce(excluded.gender, c.gender),
-                traits = c.traits || excluded.traits,
-                email_hash = coalesce(excluded.email_hash, c.email_hash),
-                email_domain = coalesce(excluded.email_domain, c.email_domain),
-                phone_hash = coalesce(excluded.phone_hash, c.phone_hash),
-                registered_at = coalesce(excluded.registered_at, c.registered_at),
-                changed_at = greatest(excluded.changed_at, c.changed_at)
-            """;
-
         var said = identified
             .GroupBy(e => e.CustomerId!)
             .OrderBy(customer => customer.Key, StringComparer.Ordinal)
@@ -88,7 +89,7 @@ internal static class CustomerStore
             said, customer => customer.Select(one => read(one.Said)).LastOrDefault(value => value is not null));
         var places = Last(one => one.Region is null && one.City is null ? null : one);
         await connection.ExecuteAsync(
-            Sql,
+            Upsert,
             new
             {
                 Ids = Last(one => one.CustomerId),
@@ -106,36 +107,8 @@ internal static class CustomerStore
                 ChangedAt = Array.ConvertAll(said, customer => customer[^1].Said.IdentifiedAt),
             },
             cancellation);
-        await WriteConsentsAsync(connection, [.. said.SelectMany(one => one).Select(one => one.Said)], cancellation);
-    }
-
-    private static async Task WriteConsentsAsync(
-        NpgsqlConnection connection, CustomerIdentified[] identified, CancellationToken cancellation)
-    {
-        const string Sql = """
-            insert into consents as c (customer_id, purpose, granted, at)
-            select distinct on (customer_id, purpose) customer_id, purpose, granted, at
-            from unnest(@Customers, @Purposes, @Granted, @At) as said (customer_id, purpose, granted, at)
-            order by customer_id, purpose, at desc, granted
-            on conflict (customer_id, purpose) do update set granted = excluded.granted, at = excluded.at
-            where excluded.at > c.at or (excluded.at = c.at and not excluded.granted)
-            """;
-
-        var said = identified.SelectMany(one => one.Consents, (one, consent) => (one.CustomerId, Consent: consent))
-            .ToArray();
-        if (said.Length > 0)
-        {
-            await connection.ExecuteAsync(
-                Sql,
-                new
-                {
-                    Customers = Array.ConvertAll(said, one => one.CustomerId),
-                    Purposes = Array.ConvertAll(said, one => one.Consent.Purpose),
-                    Granted = Array.ConvertAll(said, one => one.Consent.Granted),
-                    At = Array.ConvertAll(said, one => one.Consent.At),
-                },
-                cancellation);
-        }
+        await ConsentStore.WriteAsync(
+            connection, [.. said.SelectMany(one => one).Select(one => one.Said)], cancellation);
     }
 
     private static string Merge(IEnumerable<IReadOnlyDictionary<string, string>> traits)

@@ -10,6 +10,47 @@ namespace Ecom.Ingestion.Storage;
 /// </summary>
 internal static class EventKeys
 {
+    // Claims message ids, then the business ids of new messages; gives the events of which one was taken.
+    private const string ClaimAll = """
+        with incoming as (
+            select * from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds)
+                as i (client, message_id, event_id, kind, id)
+        ),
+        fresh as (
+            insert into message_keys (client, message_id, event_id)
+            select client, message_id, event_id from incoming order by client, message_id
+            on conflict do nothing
+            returning event_id
+        ),
+        named as (
+            select event_id, kind, id from incoming join fresh using (event_id) where id is not null
+        ),
+        orders as (
+            insert into order_keys (order_id, event_id)
+            select id, event_id from named where kind = 'OrderPlaced' order by id
+            on conflict do nothing
+            returning event_id
+        ),
+        payments as (
+            insert into payment_keys (payment_id, event_id)
+            select id, event_id from named where kind = 'PaymentAttempted' order by id
+            on conflict do nothing
+            returning event_id
+        ),
+        others as (
+            insert into business_keys (kind, id, event_id)
+            select kind, id, event_id from named where kind not in ('OrderPlaced', 'PaymentAttempted')
+            order by kind, id
+            on conflict do nothing
+            returning event_id
+        )
+        select event_id from incoming
+        except select event_id from fresh
+        union all select event_id from named where event_id not in (
+            select event_id from orders union all select event_id from payments
+            union all select event_id from others)
+        """;
+
     /// <summary>
     /// Claims the keys of events, each event's keys different from all others', in the open transaction.
     /// </summary>
@@ -17,46 +58,6 @@ internal static class EventKeys
     public static async Task<IReadOnlyDictionary<Guid, Guid>> ClaimAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
     {
-        const string Sql = """
-            with incoming as (
-                select * from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds)
-                    as i (client, message_id, event_id, kind, id)
-            ),
-            fresh as (
-                insert into message_keys (client, message_id, event_id)
-                select client, message_id, event_id from incoming order by client, message_id
-                on conflict do nothing
-                returning event_id
-            ),
-            named as (
-                select event_id, kind, id from incoming join fresh using (event_id) where id is not null
-            ),
-            orders as (
-                insert into order_keys (order_id, event_id)
-                select id, event_id from named where kind = 'OrderPlaced' order by id
-                on conflict do nothing
-                returning event_id
-            ),
-            payments as (
-                insert into payment_keys (payment_id, event_id)
-                select id, event_id from named where kind = 'PaymentAttempted' order by id
-                on conflict do nothing
-                returning event_id
-            ),
-            others as (
-                insert into business_keys (kind, id, event_id)
-                select kind, id, event_id from named where kind not in ('OrderPlaced', 'PaymentAttempted')
-                order by kind, id
-                on conflict do nothing
-                returning event_id
-            )
-            select event_id from incoming
-            except select event_id from fresh
-            union all select event_id from named where event_id not in (
-                select event_id from orders union all select event_id from payments
-                union all select event_id from others)
-            """;
-
         if (events.Count == 0)
         {
             return new Dictionary<Guid, Guid>();
@@ -64,7 +65,7 @@ internal static class EventKeys
 
         var known = events.All(e => e.BusinessId is null)
             ? await ClaimMessagesAsync(connection, events, cancellation)
-            : (await connection.QueryAsync<Guid>(Sql, Parameters(events), cancellation)).ToHashSet();
+            : (await connection.QueryAsync<Guid>(ClaimAll, Parameters(events), cancellation)).ToHashSet();
         return known.Count == 0
             ? new Dictionary<Guid, Guid>()
             : await FindFirstAsync(connection, [.. events.Where(e => known.Contains(e.EventId))], cancellation);

@@ -21,6 +21,44 @@ internal static class ProductStore
             excluded.attributes, excluded.cost_minor, excluded.cost_currency)
         """;
 
+    // Writes the products that differ from their rows; gives the versions of all, changed or not.
+    private const string Upsert = $"""
+        with incoming as (
+            select * from unnest(@Ids, @EventIds, @Names, @Brands, @Categories, @Prices, @Currencies, @Stocks,
+                    @StocksToldAt, @Actives, @ChangedAt, @Froms, @Untils, @Attributes, @Costs, @CostCurrencies)
+                as i (product_id, event_id, name, brand, category, price_minor, price_currency, stock,
+                    stock_told_at, active, changed_at, available_from, available_until, attributes, cost_minor,
+                    cost_currency)
+        ),
+        changed as (
+            insert into products as p (product_id, version, event_id, name, brand, category, price_minor,
+                price_currency, stock, stock_told_at, active, changed_at, available_from, available_until,
+                attributes, cost_minor, cost_currency)
+            select product_id, 1, event_id, name, brand, category, price_minor, price_currency, stock,
+                stock_told_at, active, changed_at, available_from, available_until, attributes::jsonb, cost_minor,
+                cost_currency
+            from incoming order by product_id
+            on conflict (product_id) do update
+            set version = p.version + 1, event_id = excluded.event_id, name = excluded.name,
+                brand = excluded.brand, category = excluded.category, price_minor = excluded.price_minor,
+                price_currency = excluded.price_currency, stock = excluded.stock, active = excluded.active,
+                stock_told_at = case
+                    when p.stock is distinct from excluded.stock then excluded.changed_at
+                    when {IsDescribedAnew} and p.product_id <> all(@restocked) then p.stock_told_at
+                    else greatest(p.stock_told_at, excluded.stock_told_at) end,
+                changed_at = excluded.changed_at, available_from = excluded.available_from,
+                available_until = excluded.available_until, attributes = excluded.attributes,
+                cost_minor = excluded.cost_minor, cost_currency = excluded.cost_currency
+            where p.stock is distinct from excluded.stock or {IsDescribedAnew}
+                or excluded.stock_told_at > coalesce(p.stock_told_at, p.changed_at)
+            returning p.product_id, p.version, p.event_id, p.stock_told_at
+        )
+        select product_id, version, event_id, stock_told_at from changed
+        union all
+        select p.product_id, p.version, p.event_id, p.stock_told_at from products p join incoming using (product_id)
+        where product_id not in (select product_id from changed)
+        """;
+
     /// <summary>
     /// Changes of products, each id once, with what they leave out as it is stored; without those that have no name.
     /// The rows are held until the transaction ends.
@@ -66,45 +104,8 @@ internal static class ProductStore
         string[] restocked,
         CancellationToken cancellation)
     {
-        const string Sql = $"""
-            with incoming as (
-                select * from unnest(@Ids, @EventIds, @Names, @Brands, @Categories, @Prices, @Currencies, @Stocks,
-                        @StocksToldAt, @Actives, @ChangedAt, @Froms, @Untils, @Attributes, @Costs, @CostCurrencies)
-                    as i (product_id, event_id, name, brand, category, price_minor, price_currency, stock,
-                        stock_told_at, active, changed_at, available_from, available_until, attributes, cost_minor,
-                        cost_currency)
-            ),
-            changed as (
-                insert into products as p (product_id, version, event_id, name, brand, category, price_minor,
-                    price_currency, stock, stock_told_at, active, changed_at, available_from, available_until,
-                    attributes, cost_minor, cost_currency)
-                select product_id, 1, event_id, name, brand, category, price_minor, price_currency, stock,
-                    stock_told_at, active, changed_at, available_from, available_until, attributes::jsonb, cost_minor,
-                    cost_currency
-                from incoming order by product_id
-                on conflict (product_id) do update
-                set version = p.version + 1, event_id = excluded.event_id, name = excluded.name,
-                    brand = excluded.brand, category = excluded.category, price_minor = excluded.price_minor,
-                    price_currency = excluded.price_currency, stock = excluded.stock, active = excluded.active,
-                    stock_told_at = case
-                        when p.stock is distinct from excluded.stock then excluded.changed_at
-                        when {IsDescribedAnew} and p.product_id <> all(@restocked) then p.stock_told_at
-                        else greatest(p.stock_told_at, excluded.stock_told_at) end,
-                    changed_at = excluded.changed_at, available_from = excluded.available_from,
-                    available_until = excluded.available_until, attributes = excluded.attributes,
-                    cost_minor = excluded.cost_minor, cost_currency = excluded.cost_currency
-                where p.stock is distinct from excluded.stock or {IsDescribedAnew}
-                    or excluded.stock_told_at > coalesce(p.stock_told_at, p.changed_at)
-                returning p.product_id, p.version, p.event_id, p.stock_told_at
-            )
-            select product_id, version, event_id, stock_told_at from changed
-            union all
-            select p.product_id, p.version, p.event_id, p.stock_told_at from products p join incoming using (product_id)
-            where product_id not in (select product_id from changed)
-            """;
-
         var rows = await connection.QueryAsync<ProductVersion>(
-            Sql,
+            Upsert,
             new
             {
                 Ids = products.Select(p => p.ProductId).ToArray(),

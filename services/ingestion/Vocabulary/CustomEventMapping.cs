@@ -11,7 +11,7 @@ internal sealed class CustomEventMapping(PersonalData personal)
     private readonly PlainProperties _reader = new(personal);
 
     public Mapped Tracked(Envelope envelope, string name) =>
-        Map(envelope, Redaction.Masked(name, personal), _reader.Read(envelope.Properties));
+        Map(envelope, PersonalValues.Masked(name, personal), _reader.Read(envelope.Properties));
 
     /// <summary>Who joined what: a company, a team.</summary>
     public Mapped Grouped(Envelope envelope)

@@ -39,6 +39,7 @@ internal sealed class EventVocabulary
         var interactions = new InteractionMapping(money);
         var lines = new OrderLines(money, personal, mostOrderLines);
         var orders = new OrderMapping(money, lines);
+        var refunds = new RefundMapping(money, lines);
         var payments = new PaymentMapping(money, lines, personal);
         var identities = new IdentityMapping(personal, new TraitReader(keptTraits));
         _custom = new CustomEventMapping(personal);
@@ -76,9 +77,10 @@ internal sealed class EventVocabulary
             ["Recommendation Shown"] = Behaviour(InteractionKind.RecommendationShown),
             ["Recommendation Clicked"] = Behaviour(InteractionKind.RecommendationClicked),
             ["Order Completed"] = new(nameof(OrderPlaced), orders.Placed) { HasLines = true },
-            ["Order Refunded"] = new(nameof(OrderRefunded), envelope => orders.Refunded(envelope)) { HasLines = true },
+            ["Order Refunded"] =
+                new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope)) { HasLines = true },
             ["Order Partially Refunded"] = Unless("order_id", "Order Partially Refunded",
-                new(nameof(OrderRefunded), envelope => orders.Refunded(envelope, isPart: true)) { HasLines = true }),
+                new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope, isPart: true)) { HasLines = true }),
             ["Order Cancelled"] = new(nameof(OrderCancelled), OrderMapping.Cancelled),
             ["Order Canceled"] =
                 Unless("order_id", "Order Canceled", new(nameof(OrderCancelled), OrderMapping.Cancelled)),

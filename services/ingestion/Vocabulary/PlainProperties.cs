@@ -41,7 +41,7 @@ internal sealed class PlainProperties(PersonalData personal)
 
     private void Add(string name, JsonElement value, int depth, Dictionary<string, string> kept, List<string> left)
     {
-        if (value.ValueKind == JsonValueKind.Object && depth < DeepestName && !Redaction.IsPersonal(name))
+        if (value.ValueKind == JsonValueKind.Object && depth < DeepestName && !PersonalValues.IsPersonal(name))
         {
             var inside = new Fields(value, name, new Fault());
             foreach (var inner in inside.Names())
@@ -62,7 +62,7 @@ internal sealed class PlainProperties(PersonalData personal)
 
     private string? TextOf(string name, JsonElement value)
     {
-        if (value.ValueKind == JsonValueKind.Array && !Redaction.IsPersonal(name))
+        if (value.ValueKind == JsonValueKind.Array && !PersonalValues.IsPersonal(name))
         {
             return string.Join(", ", value.EnumerateArray().Select(item => ItemOf(name, item)).OfType<string>())
                 is { Length: > 0 } list ? list : null;
@@ -71,9 +71,9 @@ internal sealed class PlainProperties(PersonalData personal)
         // Whether there is an address of e-mail is nothing personal.
         return Fields.TextIn(value) is not { } text ? null
             : value.ValueKind is JsonValueKind.True or JsonValueKind.False ? text
-            : Redaction.IsHashed(name, text, personal, out var hashed) ? hashed?.Hash
-            : Redaction.IsPersonal(name) ? null
-            : Redaction.Masked(WithoutQuery(text), personal);
+            : PersonalValues.IsHashed(name, text, personal, out var hashed) ? hashed?.Hash
+            : PersonalValues.IsPersonal(name) ? null
+            : PersonalValues.Masked(WithoutQuery(text), personal);
     }
 
     // A product by its id; another object by its values, as "price:desc".

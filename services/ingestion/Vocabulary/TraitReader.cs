@@ -35,7 +35,7 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
     };
 
     /// <summary>Whether settings may keep a trait of this name: what is personal, or read anyway, may not.</summary>
-    public static bool MayKeep(string name) => !_read.Contains(name) && !Redaction.IsPersonal(name);
+    public static bool MayKeep(string name) => !_read.Contains(name) && !PersonalValues.IsPersonal(name);
 
     /// <summary>The year of birth, also from a birthday, of which nothing else is kept; null if unknown.</summary>
     public static int? BirthYear(Fields traits, DateTimeOffset now)

@@ -1,0 +1,109 @@
+using Ecom.Contracts;
+using Ecom.Contracts.Orders;
+using Ecom.Ingestion.Envelopes;
+using Ecom.ServiceDefaults.Tables;
+
+namespace Ecom.Ingestion.Storage;
+
+/// <summary>Takes from an order what its refund does not state: goods, prices, currency.</summary>
+internal static class RefundCompletion
+{
+    /// <summary>The refund complete, or refused if its order does not say what it lacks.</summary>
+    public static ReadEvent Of(ReadEvent read, FromOrder rest, OrderPlaced? order, ReturnedGoods returned)
+    {
+        var refund = (OrderRefunded)read.Message!;
+        if (order is null)
+        {
+            return !rest.NeedsOrder ? read : Refused(
+                read, Reasons.OrderUnknown, "order_id", "send total and prices of products, or replay it once the "
+                    + "order has arrived");
+        }
+
+        if (rest.IsWhole)
+        {
+            return returned.IsRepeated(read) ? read
+                : returned.RestOf(order) is { } left
+                    ? read with { Message = refund with { Lines = left.Lines, Total = left.Total } }
+                    : Refused(read, Reasons.NothingLeft, "order_id", "all of the order was refunded already");
+        }
+
+        if (!rest.HasCurrency && refund.Total.Currency != order.Total.Currency)
+        {
+            if (InCurrencyOf(order, refund) is not { } same)
+            {
+                return Refused(read, Reasons.CurrencyUnknown, "currency", $"the order is in {order.Total.Currency}");
+            }
+
+            refund = same;
+        }
+
+        return rest.NeedsOrder ? AtPricesPaid(read, refund, rest, order) : read with { Message = refund };
+    }
+
+    private static ReadEvent AtPricesPaid(ReadEvent read, OrderRefunded refund, FromOrder rest, OrderPlaced order)
+    {
+        var paid = order.Lines.ToDictionary(line => line.ProductId, line => line.UnitPrice);
+        if (rest.Products.FirstOrDefault(product => !paid.ContainsKey(product)) is { } other)
+        {
+            return Refused(read, Reasons.PriceMissing, "products", $"{other} is not in order {order.OrderId}");
+        }
+
+        if (refund.Total.Currency != order.Total.Currency && refund.Total.Amount > 0)
+        {
+            return Refused(read, Reasons.OutOfRange, "currency", $"the order is in {order.Total.Currency}");
+        }
+
+        var lines = refund.Lines
+            .Select(line => rest.Products.Contains(line.ProductId)
+                ? line with { UnitPrice = paid[line.ProductId] }
+                : line)
+            .ToArray();
+        var total = rest.HasTotal
+            ? refund.Total
+            : lines.Where(line => rest.Products.Contains(line.ProductId)).Aggregate(
+                refund.Total.Amount > 0 ? refund.Total : order.Total with { Amount = 0, BaseAmount = 0 }, Add);
+        return read with { Message = refund with { Lines = lines, Total = total } };
+    }
+
+    // The amounts were read as if they were of the shop's currency. Null if that one has fewer digits: some are lost.
+    private static OrderRefunded? InCurrencyOf(OrderPlaced order, OrderRefunded refund)
+    {
+        var paid = order.Total;
+        var more = Currencies.MinorDigits(paid.Currency) - Currencies.MinorDigits(refund.Total.Currency);
+        return more > 0 ? null : refund with
+        {
+            Total = Same(refund.Total),
+            Lines =
+            [
+                .. refund.Lines.Select(line => line with
+                {
+                    UnitPrice = Same(line.UnitPrice),
+                    ListPrice = line.ListPrice is { } list ? Same(list) : null,
+                    Cost = line.Cost is { } cost ? Same(cost) : null,
+                }),
+            ],
+        };
+
+        Money Same(Money stated)
+        {
+            var amount = (long)decimal.Round(stated.Amount * (decimal)Math.Pow(10, more ?? 0));
+            return paid with
+            {
+                Amount = amount,
+                BaseAmount = (long)decimal.Round((decimal)amount * paid.BaseAmount / Math.Max(1, paid.Amount)),
+            };
+        }
+    }
+
+    private static Money Add(Money sum, OrderLine line) => sum with
+    {
+        Amount = sum.Amount + (line.UnitPrice.Amount * line.Quantity),
+        BaseAmount = sum.BaseAmount + (line.UnitPrice.BaseAmount * line.Quantity),
+    };
+
+    private static ReadEvent Refused(ReadEvent read, string reason, string field, string detail) => read with
+    {
+        Message = null,
+        Rejection = new Rejection(reason, $"$.properties.{field}", detail),
+    };
+}
