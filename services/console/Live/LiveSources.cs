@@ -42,7 +42,7 @@ internal sealed class LiveSources(
         var summary = ReadIngestionAsync("v1/summary", Readings.Totals, cancellation);
         var metrics = ReadTextAsync("Services:Ingestion", "metrics", cancellation);
         var totals = await summary;
-        var published = await metrics is { } page ? Readings.Published(page) : null;
+        var published = await metrics is { } page ? MetricsPage.Published(page) : null;
         return totals is null ? null : totals with { Published = published };
     }
 

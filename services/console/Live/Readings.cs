@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using Ecom.Console.Traces;
 
@@ -7,8 +6,6 @@ namespace Ecom.Console.Live;
 /// <summary>Reads the answers of other services. Missing or new parts are not an error.</summary>
 internal static class Readings
 {
-    private const string PublishedMetric = "ecom_outbox_published";
-
     private static readonly JsonElement _nothing = JsonElement.Parse("[]");
 
     /// <summary>Reads <c>/health/ready</c>.</summary>
@@ -71,29 +68,6 @@ internal static class Readings
                 Count = (Number(reason, "events") ?? 0) + (Number(reason, "lines") ?? 0),
             })
             .OrderByDescending(reason => reason.Count)];
-
-    /// <summary>Finds the counter of published messages in a Prometheus page.</summary>
-    /// <returns>Null if it is not there: nothing was published yet.</returns>
-    public static long? Published(string metrics)
-    {
-        double? sum = null;
-        foreach (var line in metrics.AsSpan().EnumerateLines())
-        {
-            if (line.StartsWith(PublishedMetric, StringComparison.Ordinal)
-                && line.Contains("_total", StringComparison.Ordinal))
-            {
-                var sample = line[(line.Contains('}') ? line.LastIndexOf('}') + 1 : line.IndexOf(' '))..].Trim();
-                var end = sample.IndexOf(' ');
-                if (double.TryParse(
-                    end < 0 ? sample : sample[..end], NumberStyles.Float, CultureInfo.InvariantCulture, out var value))
-                {
-                    sum = (sum ?? 0) + value;
-                }
-            }
-        }
-
-        return (long?)sum;
-    }
 
     /// <summary>Leaves enough of an id to tell two apart, not enough to name somebody.</summary>
     /// <remarks>Ingestion masks already; this page does not rest on it.</remarks>

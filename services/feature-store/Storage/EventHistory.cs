@@ -64,7 +64,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
             order by message_id, at, id, line
             """);
         command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = position });
-        return GroupAsync(command, cancellation);
+        return MessageRows.GroupAsync(command, cancellation);
     }
 
     /// <summary>History message by message, in the order of their ids.</summary>
@@ -79,7 +79,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
             order by message_id, at, id, line
             """);
         command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = after });
-        return GroupAsync(command, cancellation);
+        return MessageRows.GroupAsync(command, cancellation);
     }
 
     /// <summary>The history of some entities of one kind, message by message, in the open transaction.</summary>
@@ -95,7 +95,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
             """,
             connection);
         command.Parameters.Add(new() { Value = ids.ToArray() });
-        return GroupAsync(command, cancellation);
+        return MessageRows.GroupAsync(command, cancellation);
     }
 
     /// <summary>The ids of all entities of a kind that had an event before an instant, in order.</summary>
@@ -147,43 +147,4 @@ internal sealed class EventHistory(NpgsqlDataSource database)
         return await database.QueryAsync<KindFreshness>(
             Sql, new { Kinds = Enum.GetNames<ShopEventKind>() }, cancellation);
     }
-
-    private static async IAsyncEnumerable<RecordedMessage> GroupAsync(
-        NpgsqlCommand made, [EnumeratorCancellation] CancellationToken cancellation)
-    {
-        await using var command = made;
-        command.CommandTimeout = 0;
-        await using var row = await command.ExecuteReaderAsync(cancellation);
-        Guid? messageId = null;
-        var events = new List<ShopEvent>();
-        while (await row.ReadAsync(cancellation))
-        {
-            var next = EventRow.MessageId(row);
-            if (messageId is { } finished && finished != next)
-            {
-                yield return new RecordedMessage(finished, events);
-                events = [];
-            }
-
-            messageId = next;
-            events.Add(EventRow.Read(row));
-        }
-
-        if (messageId is { } last)
-        {
-            yield return new RecordedMessage(last, events);
-        }
-    }
-}
-
-/// <summary>How fresh one kind of event is.</summary>
-internal sealed record KindFreshness
-{
-    public required string Kind { get; init; }
-
-    /// <summary>Event time of the newest event.</summary>
-    public required DateTimeOffset EventAt { get; init; }
-
-    /// <summary>When that event was recorded here.</summary>
-    public required DateTimeOffset RecordedAt { get; init; }
 }

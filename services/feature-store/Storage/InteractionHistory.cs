@@ -5,66 +5,6 @@ using NpgsqlTypes;
 
 namespace Ecom.FeatureStore.Storage;
 
-/// <summary>One thing that a customer or visitor did with a product; a line of the NDJSON answer.</summary>
-internal sealed record InteractionRow
-{
-    /// <summary>Known customer; also of an anonymous event whose browser is known by now.</summary>
-    public string? CustomerId { get; init; }
-
-    /// <summary>Anonymous id; null when the customer is known.</summary>
-    public string? AnonymousId { get; init; }
-
-    public required string ProductId { get; init; }
-
-    /// <summary>Kind of event, for example "ProductViewed" or "ProductBought".</summary>
-    public required string Kind { get; init; }
-
-    /// <summary>How much the event says of liking: see <see cref="InteractionHistory.WeightOf"/>.</summary>
-    public required double Weight { get; init; }
-
-    /// <summary>1 to 5; null if it is not a review.</summary>
-    public double? Rating { get; init; }
-
-    public required DateTimeOffset At { get; init; }
-}
-
-/// <summary>One order; a line of the NDJSON answer.</summary>
-internal sealed record OrderRow
-{
-    public required string OrderId { get; init; }
-
-    public string? CustomerId { get; init; }
-
-    public string? AnonymousId { get; init; }
-
-    public required DateTimeOffset At { get; init; }
-
-    /// <summary>Order total, minor units of the base currency.</summary>
-    public required long Amount { get; init; }
-
-    /// <summary>Whether it was cancelled before the end of the asked range.</summary>
-    public required bool Cancelled { get; init; }
-
-    /// <summary>
-    /// What went back before the end of the asked range, minor units of the base currency. A refund that names no order
-    /// is one of the customer's last order before it.
-    /// </summary>
-    public required long Refunded { get; init; }
-
-    public required IReadOnlyList<OrderRowLine> Lines { get; init; }
-}
-
-/// <summary>One product of an order.</summary>
-internal sealed record OrderRowLine
-{
-    public required string ProductId { get; init; }
-
-    public required long Quantity { get; init; }
-
-    /// <summary>Units times price, minor units of the base currency.</summary>
-    public required long Amount { get; init; }
-}
-
 /// <summary>History for training: who did what with which product, and what was ordered.</summary>
 internal sealed class InteractionHistory(NpgsqlDataSource database)
 {
@@ -146,32 +86,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
     public async IAsyncEnumerable<OrderRow> OrdersAsync(
         DateTimeOffset? after, DateTimeOffset? before, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        const string Sql = """
-            with refunds as (
-                select coalesce(r.order_id, bought.reference) as order_id, sum(r.amount)::bigint as amount
-                from shop_events r
-                left join lateral (
-                    select o.reference
-                    from shop_events o
-                    where r.order_id is null and o.kind = 'OrderPlaced' and o.customer = r.customer and o.at <= r.at
-                    order by o.at desc, o.id desc
-                    limit 1) bought on true
-                where r.kind = 'OrderRefunded' and r.at < $2
-                group by 1)
-            select e.id, e.kind, e.reference, coalesce(e.customer, i.customer), e.anonymous, e.at, e.amount, e.product,
-                e.quantity, exists (
-                    select from shop_events c
-                    where e.kind = 'OrderPlaced' and c.kind = 'OrderCancelled' and c.reference = e.reference
-                        and c.at < $2),
-                coalesce(refunds.amount, 0)
-            from shop_events e
-            left join identities i on e.customer is null and i.anonymous = e.anonymous
-            left join refunds on e.kind = 'OrderPlaced' and refunds.order_id = e.reference
-            where e.kind in ('OrderPlaced', 'ProductBought') and e.at >= $1 and e.at < $2
-            order by e.at, e.id, e.line
-            """;
-
-        await using var command = Command(Sql, after, before);
+        await using var command = Command(OrderQuery.Sql, after, before);
         await using var row = await command.ExecuteReaderAsync(cancellation);
         OrderRow? order = null;
         var lines = new List<OrderRowLine>();
@@ -179,7 +94,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
         {
             if (row.GetString(1) == nameof(ShopEventKind.ProductBought))
             {
-                lines.Add(Line(row));
+                lines.Add(OrderQuery.Line(row));
                 continue;
             }
 
@@ -188,7 +103,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
                 yield return order with { Lines = lines };
             }
 
-            (order, lines) = (Order(row), []);
+            (order, lines) = (OrderQuery.Order(row), []);
         }
 
         if (order is not null)
@@ -208,27 +123,4 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
 
         return command;
     }
-
-    private static OrderRow Order(NpgsqlDataReader row)
-    {
-        var customer = row.IsDBNull(3) ? null : row.GetString(3);
-        return new OrderRow
-        {
-            OrderId = row.GetString(2),
-            CustomerId = customer,
-            AnonymousId = customer is null && !row.IsDBNull(4) ? row.GetString(4) : null,
-            At = new DateTimeOffset(row.GetDateTime(5)),
-            Amount = row.GetInt64(6),
-            Cancelled = row.GetBoolean(9),
-            Refunded = row.GetInt64(10),
-            Lines = [],
-        };
-    }
-
-    private static OrderRowLine Line(NpgsqlDataReader row) => new()
-    {
-        ProductId = row.GetString(7),
-        Quantity = row.GetInt64(8),
-        Amount = row.GetInt64(6),
-    };
 }

@@ -29,6 +29,28 @@ internal sealed record VisitRow
 /// <summary>Who was in the shop when, for training: each hour as it was known at any later instant.</summary>
 internal sealed class VisitHistory(NpgsqlDataSource database)
 {
+    // Whoever signed in to a browser has its visits from then on, before and after that.
+    private const string ByHour = """
+        with links as (
+            select anonymous, customer, min(at) as at from shop_events
+            where kind = 'CustomerIdentified' and anonymous is not null and customer is not null
+            group by anonymous, customer
+        ), visits as (
+            select customer, at, null::timestamptz as linked, kind from shop_events
+            where kind = any($1) and at >= $2 and customer is not null
+            union all
+            select links.customer, e.at, links.at, kind from shop_events e
+            join links on links.anonymous = e.anonymous
+            where kind = any($1) and e.at >= $2 and e.customer is null
+        )
+        select customer, date_trunc('hour', at, 'utc'), greatest(date_trunc('hour', at, 'utc'), linked),
+               count(*) filter (where kind = 'ProductViewed')::int,
+               count(*) filter (where kind = 'ProductAdded')::int, count(*) filter (where kind = 'Searched')::int
+        from visits
+        group by 1, 2, 3
+        order by 2, 1, 3
+        """;
+
     private static readonly string[] _kinds =
     [
         .. new[]
@@ -44,29 +66,7 @@ internal sealed class VisitHistory(NpgsqlDataSource database)
     public async IAsyncEnumerable<VisitRow> ReadAsync(
         DateTimeOffset? after, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        // Whoever signed in to a browser has its visits from then on, before and after that.
-        const string Sql = """
-            with links as (
-                select anonymous, customer, min(at) as at from shop_events
-                where kind = 'CustomerIdentified' and anonymous is not null and customer is not null
-                group by anonymous, customer
-            ), visits as (
-                select customer, at, null::timestamptz as linked, kind from shop_events
-                where kind = any($1) and at >= $2 and customer is not null
-                union all
-                select links.customer, e.at, links.at, kind from shop_events e
-                join links on links.anonymous = e.anonymous
-                where kind = any($1) and e.at >= $2 and e.customer is null
-            )
-            select customer, date_trunc('hour', at, 'utc'), greatest(date_trunc('hour', at, 'utc'), linked),
-                   count(*) filter (where kind = 'ProductViewed')::int,
-                   count(*) filter (where kind = 'ProductAdded')::int, count(*) filter (where kind = 'Searched')::int
-            from visits
-            group by 1, 2, 3
-            order by 2, 1, 3
-            """;
-
-        await using var command = database.CreateCommand(Sql);
+        await using var command = database.CreateCommand(ByHour);
         command.CommandTimeout = 0;
         command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = _kinds });
         command.Parameters.Add(new NpgsqlParameter<DateTime>

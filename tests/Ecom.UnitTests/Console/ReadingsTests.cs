@@ -77,5 +77,5 @@ public sealed class ReadingsTests
     [InlineData("ecom_outbox_published_total 7", 7)]
     [InlineData("# HELP ecom_outbox_published_total x\nother 1", null)]
     public void The_count_of_published_messages_is_found_among_the_metrics(string page, int? expected) =>
-        Assert.Equal(expected, Readings.Published(page));
+        Assert.Equal(expected, MetricsPage.Published(page));
 }
