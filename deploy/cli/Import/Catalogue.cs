@@ -6,7 +6,7 @@ namespace Ecom.Cli.Import;
 /// <summary>The products of an import: those of products' files, and what orders tell of others.</summary>
 internal sealed class Catalogue
 {
-    private readonly Dictionary<string, Item> _items = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, CatalogueItem> _items = new(StringComparer.Ordinal);
     private readonly Dictionary<string, decimal> _prices = new(StringComparer.Ordinal);
     private bool _hasUnnamedGoods;
 
@@ -68,20 +68,7 @@ internal sealed class Catalogue
         // What was free in a shop with prices has a note of the stock-keeper for its name.
         foreach (var line in order.Sold.Where(line => line.Amount > 0 || !line.Row.Table.Has(Targets.Price)))
         {
-            var item = ItemOf(line.Product);
-            item.Sales++;
-            if (order.PlacedAt >= item.SoldAt)
-            {
-                (item.SoldAt, item.Currency) = (order.PlacedAt, order.Currency);
-                item.Price = decimal.Round(line.Price, 4);
-            }
-
-            item.Brand ??= line.Row["brand"];
-            item.Category ??= line.Row["category"];
-            if (line.Row[Targets.Name] is { Length: > 2 } name)
-            {
-                item.Names[name] = item.Names.GetValueOrDefault(name) + 1;
-            }
+            ItemOf(line.Product).Sell(order, line);
         }
     }
 
@@ -112,35 +99,13 @@ internal sealed class Catalogue
         var categories = NameCategories.Of(_items.Values.Select(item => item.Name));
         foreach (var (id, item) in _items.OrderBy(item => item.Key, StringComparer.Ordinal))
         {
-            if (item.Listed is { } listed)
+            if (item.Listed is not null)
             {
-                // What a list leaves out of a new product, orders may tell.
-                if (item is { HasName: false, Name: { } name } && isWanted(id))
-                {
-                    listed["name"] = name;
-                }
-
-                if (item.Price > 0 && !listed.ContainsKey("price") && isWanted(id))
-                {
-                    (listed["price"], listed["currency"]) = (item.Price, item.Currency);
-                }
-
-                yield return JsonSerializer.SerializeToUtf8Bytes(listed);
+                yield return item.ListedJson(id, isWanted);
             }
             else if (item.Sales > 0 && isWanted(id))
             {
-                yield return JsonSerializer.SerializeToUtf8Bytes(new Dictionary<string, object?>
-                {
-                    ["product_id"] = id,
-                    ["name"] = item.Name ?? id,
-                    ["brand"] = item.Brand,
-                    ["category"] = item.Category ?? categories(item.Name),
-                    ["price"] = item.Price > 0 ? item.Price : null,
-                    ["currency"] = item.Currency,
-                    ["active"] = true,
-                    ["changed_at"] = changedAt.UtcDateTime,
-                    ["backfill"] = true,
-                });
+                yield return item.SoldJson(id, categories, changedAt);
             }
         }
     }
@@ -165,52 +130,13 @@ internal sealed class Catalogue
         ];
     }
 
-    private Item ItemOf(string id)
+    private CatalogueItem ItemOf(string id)
     {
         if (!_items.TryGetValue(id, out var item))
         {
-            _items.Add(id, item = new Item());
+            _items.Add(id, item = new CatalogueItem());
         }
 
         return item;
-    }
-
-    private sealed class Item
-    {
-        /// <summary>What products' files say; null if none has it.</summary>
-        public Dictionary<string, object?>? Listed { get; private set; }
-
-        /// <summary>How often each name stands in an order.</summary>
-        public Dictionary<string, int> Names { get; } = new(StringComparer.Ordinal);
-
-        public string? Brand { get; set; }
-
-        public string? Category { get; set; }
-
-        public decimal Price { get; set; }
-
-        public string? Currency { get; set; }
-
-        public DateTimeOffset SoldAt { get; set; }
-
-        public int Sales { get; set; }
-
-        /// <summary>Whether a products' file names it.</summary>
-        public bool HasName => Listed?.ContainsKey("name") == true;
-
-        /// <summary>Adds what a file says; what an earlier one said of other things stays.</summary>
-        public void List(Dictionary<string, object?> told)
-        {
-            Listed ??= told;
-            foreach (var (member, value) in told.Where(one => one.Value is not null))
-            {
-                Listed[member] = value;
-            }
-        }
-
-        /// <summary>The commonest name; null if none is known.</summary>
-        public string? Name => Listed?.GetValueOrDefault("name") as string ?? Names
-            .OrderByDescending(name => name.Value).ThenBy(name => name.Key, StringComparer.Ordinal)
-            .Select(name => name.Key).FirstOrDefault();
     }
 }

@@ -6,13 +6,10 @@ namespace Ecom.Cli.Import;
 /// <summary>Where a table has the values of one field, and what its words mean.</summary>
 internal sealed class MappedField
 {
-    private static readonly Dictionary<string, string> _none = [];
-    private static readonly char[] _numbering = [.. "[(0123456789)]. -:"];
-
     private readonly int[][] _choices;
     private readonly Regex? _extract;
     private readonly Regex? _capitals;
-    private readonly Dictionary<string, string>? _words;
+    private readonly FieldWords? _words;
 
     private MappedField(string target, int[][] choices, Mapping mapping)
     {
@@ -20,7 +17,7 @@ internal sealed class MappedField
         _choices = choices;
         _extract = ExpressionOf(mapping.Extract, target);
         _capitals = ExpressionOf(mapping.Capitals, target);
-        _words = WordsOf(mapping, target);
+        _words = FieldWords.Of(mapping, target);
         Always = mapping.Always.GetValueOrDefault(target);
         (IsNumber, IsMoney) = (Targets.IsNumber(target), Targets.IsMoney(target));
         (IsTime, IsId) = (Targets.IsTime(target), Targets.IsId(target));
@@ -109,41 +106,7 @@ internal sealed class MappedField
         || (value is ['\'', >= '0' and <= '9', ..] && (IsId || IsNumber || IsTime)) ? value[1..] : value;
 
     /// <summary>What a word means; the word itself if the mapping does not say.</summary>
-    public string? MeaningOf(string? word)
-    {
-        if (_words is null || word is null)
-        {
-            return word;
-        }
-
-        // "[8] Cancelled" and "8 - Cancelled" have the number of the status before its name.
-        var meaning = _words.GetValueOrDefault(PlainWord(word))
-            ?? _words.GetValueOrDefault(PlainWord(word.TrimStart(_numbering))) ?? _words.GetValueOrDefault("*") ?? word;
-        return meaning.Length == 0 ? null : meaning;
-    }
-
-    // What a mapping does not say of a status, common words do.
-    private static Dictionary<string, string>? WordsOf(Mapping mapping, string target)
-    {
-        var own = mapping.Words.GetValueOrDefault(target);
-        var isStatus = target is Targets.Status or Targets.PaymentStatus;
-        if (!isStatus && own is null)
-        {
-            return null;
-        }
-
-        var words = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (word, meaning) in isStatus ? MappingFile.StatusWords.Concat(own ?? _none) : own!)
-        {
-            words[PlainWord(word)] = meaning;
-        }
-
-        return words;
-    }
-
-    // "Partially refunded" and "partially_refunded" are one word, 1 and -1 are two.
-    private static string PlainWord(string word) =>
-        word.Any(char.IsLetter) ? ColumnName.Plain(word) : word.Replace('\u2212', '-');
+    public string? MeaningOf(string? word) => _words is null || word is null ? word : _words.MeaningOf(word);
 
     private string Joined(TableReader row, int[] columns)
     {

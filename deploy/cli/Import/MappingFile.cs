@@ -2,9 +2,7 @@ using System.Reflection;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using System.Text.RegularExpressions;
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Import;
 
@@ -20,18 +18,6 @@ internal static class MappingFile
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
         WriteIndented = true,
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
-    };
-
-    private static readonly Dictionary<string, string[]> _meanings = new(StringComparer.Ordinal)
-    {
-        [Targets.Status] = ["sale", "none", "refund"],
-        [Targets.PaymentStatus] = ["sale", "none", "refund"],
-        [Targets.Type] = ["sale", "none", "refund"],
-        ["active"] = ["yes", "no"],
-        ["available"] = ["yes", "no"],
-        ["marketing"] = ["yes", "no"],
-        ["succeeded"] = ["yes", "no"],
-        ["disputed"] = ["yes", "no"],
     };
 
     /// <summary>The mappings of known exports.</summary>
@@ -58,7 +44,7 @@ internal static class MappingFile
                 : [JsonSerializer.Deserialize<Mapping>(text, _json)!];
             foreach (var mapping in mappings!)
             {
-                Check(mapping, path);
+                MappingCheck.Require(mapping, path);
             }
 
             return [.. mappings.Select(mapping => Complete(mapping, Presets, path))];
@@ -83,7 +69,7 @@ internal static class MappingFile
         {
             using var preset = program.GetManifestResourceStream(name)!;
             var mapping = JsonSerializer.Deserialize<Mapping>(preset, _json)!;
-            Check(mapping, name);
+            MappingCheck.Require(mapping, name);
             presets.Add(mapping);
         }
 
@@ -117,47 +103,5 @@ internal static class MappingFile
             name => !UnpackedReader.IsPart(name) ? [name]
             : fields.GetValueOrDefault(name[1..^1]) is { Names.Count: > 0 } own ? own.Names
             : other?.Fields.GetValueOrDefault(name[1..^1])?.Names ?? [])];
-    }
-
-    private static void Check(Mapping mapping, string path)
-    {
-        var named = mapping.Fields.Keys.Concat(mapping.Always.Keys).Concat(mapping.Words.Keys)
-            .Concat(mapping.Extract.Keys).Concat(mapping.Capitals.Keys);
-        if (named.FirstOrDefault(target => !Targets.IsKnown(target)) is { } unknown)
-        {
-            var nearest = Targets.All.MinBy(known => EditDistance.Between(known, unknown));
-            throw new SetupException(
-                $"{path}, {mapping.Name}: there is no field '{unknown}'. The nearest is '{nearest}'.");
-        }
-
-        if (mapping.TimeZone is { } zone && !TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))
-        {
-            throw new SetupException($"{path}, {mapping.Name}: '{zone}' is no time zone such as Europe/Berlin.");
-        }
-
-        foreach (var (target, meanings) in _meanings)
-        {
-            var wrong = mapping.Words.GetValueOrDefault(target)?.Values
-                .FirstOrDefault(meaning => meaning.Length > 0 && !meanings.Contains(meaning));
-            if (wrong is not null)
-            {
-                throw new SetupException($"{path}, {mapping.Name}: a word of '{target}' means "
-                    + $"{string.Join(" or ", meanings)}, not '{wrong}'.");
-            }
-        }
-
-        var expressions = mapping.Extract.Values.Concat(mapping.Capitals.Values);
-        foreach (var expression in mapping.Fees is { } fees ? expressions.Append(fees) : expressions)
-        {
-            try
-            {
-                _ = new Regex(expression, RegexOptions.NonBacktracking);
-            }
-            catch (Exception broken) when (broken is ArgumentException or NotSupportedException)
-            {
-                throw new SetupException(
-                    $"{path}, {mapping.Name}: '{expression}' is no regular expression ({broken.Message}).", broken);
-            }
-        }
     }
 }

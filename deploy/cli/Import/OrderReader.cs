@@ -5,7 +5,7 @@ namespace Ecom.Cli.Import;
 /// <param name="prices">Prices of products, for files whose lines have none.</param>
 internal sealed class OrderReader(People people, IReadOnlyDictionary<string, decimal> prices)
 {
-    private const int LongestId = 100;
+    private readonly OrderLineReader _lines = new(prices);
 
     /// <summary>Whether a row is a line of an order.</summary>
     public static bool IsLine(Record row) =>
@@ -26,7 +26,7 @@ internal sealed class OrderReader(People people, IReadOnlyDictionary<string, dec
     {
         var first = rows[0];
         var hasLines = rows.Any(row => row.Table.Has(Targets.Product));
-        var lines = hasLines ? ReadLines(rows, state, faults) : CreditNote(rows, faults);
+        var lines = hasLines ? _lines.Read(rows, state, faults) : CreditNote(rows, faults);
         var refunds = rows.Where(row => row[Targets.Event] == OrderState.Refund).ToArray();
         var paid = rows.Number("total", faults) - (rows.Amount("shipping", faults) ?? 0);
         bool IsSold(ShopLine line) => line.Quantity > 0 && !refunds.Contains(line.Row);
@@ -36,21 +36,7 @@ internal sealed class OrderReader(People people, IReadOnlyDictionary<string, dec
         }
 
         var sold = lines.Where(IsSold).ToArray();
-        ShopLine[] returned =
-        [
-            .. lines.Where(line => line.Quantity < 0 || refunds.Contains(line.Row) || state.IsReturned(line.Row))
-                .Select(line => line with { Quantity = Math.Abs(line.Quantity) }),
-            .. sold.Where(line => !state.IsReturned(line.Row)).Select(line => PartOf(line, faults)).OfType<ShopLine>(),
-        ];
-        // Some shops state it as what it does to their accounts.
-        var refunded = rows.Amount("refunded", faults) is { } stated ? Math.Abs(stated) : (decimal?)null;
-        var worth = returned.Sum(line => line.Amount);
-        if (refunded > 0 && refunded < worth)
-        {
-            // Goods may be taken back for less than they cost.
-            returned = [.. returned.Select(line => line with { Amount = line.Amount * refunded.Value / worth })];
-        }
-
+        var (returned, refunded) = ReadReturns(rows, lines, sold, refunds, state, faults);
         var discount = Discounts.OfOrder(rows, sold, paid, faults);
         return new ShopOrder
         {
@@ -81,25 +67,32 @@ internal sealed class OrderReader(People people, IReadOnlyDictionary<string, dec
         };
     }
 
+    // What came back, and what the order says was paid back.
+    private static (ShopLine[] Returned, decimal? Refunded) ReadReturns(IReadOnlyList<Record> rows, ShopLine[] lines,
+        ShopLine[] sold, Record[] refunds, OrderState state, Faults faults)
+    {
+        ShopLine[] returned =
+        [
+            .. lines.Where(line => line.Quantity < 0 || refunds.Contains(line.Row) || state.IsReturned(line.Row))
+                .Select(line => line with { Quantity = Math.Abs(line.Quantity) }),
+            .. sold.Where(line => !state.IsReturned(line.Row)).Select(line => PartOf(line, faults)).OfType<ShopLine>(),
+        ];
+        // Some shops state it as what it does to their accounts.
+        var refunded = rows.Amount("refunded", faults) is { } stated ? Math.Abs(stated) : (decimal?)null;
+        var worth = returned.Sum(line => line.Amount);
+        if (refunded > 0 && refunded < worth)
+        {
+            // Goods may be taken back for less than they cost.
+            returned = [.. returned.Select(line => line with { Amount = line.Amount * refunded.Value / worth })];
+        }
+
+        return (returned, refunded);
+    }
+
     // What is called the price is that of all pieces if the total says so, and no discount explains that total.
     private static bool HasPricesOfWholeLines(IReadOnlyList<Record> rows, ShopLine[] sold, decimal? paid) =>
         paid > 0 && paid == sold.Sum(line => line.Price) && sold.Sum(line => line.Amount) - paid is > 0 and var gap
         && Discounts.OfOrder(rows, sold, paid, new Faults()) != gap;
-
-    private ShopLine[] ReadLines(IReadOnlyList<Record> rows, OrderState state, Faults faults)
-    {
-        var sum = SumOf(rows);
-        var lines = rows.Where(row => IsLine(row) && row != sum && !state.IsNothing(row))
-            .Select(row => ReadLine(row, faults)).OfType<ShopLine>().ToArray();
-        if (lines.Length > 0 && (lines.All(line => line is { Quantity: > 0, Amount: < 0 })
-            || (lines.All(line => line is { Quantity: > 0, Amount: > 0 }) && rows.Number("total", new Faults()) < 0)))
-        {
-            // A credit note that states what it pays back, not what comes back.
-            lines = [.. lines.Select(line => line with { Quantity = -line.Quantity, Amount = Math.Abs(line.Amount) })];
-        }
-
-        return [.. lines.Where(line => !IsRepeatedVariant(line, lines))];
-    }
 
     // Of a credit note without lines only the amount is known.
     private static ShopLine[] CreditNote(IReadOnlyList<Record> rows, Faults faults) =>
@@ -117,87 +110,6 @@ internal sealed class OrderReader(People people, IReadOnlyDictionary<string, dec
     private static ShopLine? PartOf(ShopLine line, Faults faults) =>
         line.Row.Number(Targets.Returned, faults) is { } pieces && pieces != 0
             ? line with { Quantity = Math.Abs(pieces), Amount = line.Price * Math.Abs(pieces) } : null;
-
-    // Above the lines of an order some programs put a row with its buyer, and the pieces or the price of all lines.
-    private static Record? SumOf(IReadOnlyList<Record> rows)
-    {
-        var (first, none) = (rows[0], new Faults());
-        var lines = rows.Skip(1);
-        return rows.Count > 2 && first[Targets.Product] is null && first[Targets.Name] is null
-            && lines.All(row => row[Targets.Product] is not null)
-            && (first.Number(Targets.Quantity, none) is { } pieces
-                ? pieces == lines.Sum(row => row.Number(Targets.Quantity, none))
-                : first.Number(Targets.Price, none) is { } price
-                    && price == lines.Sum(row => row.Number(Targets.Quantity, none) * row.Number(Targets.Price, none)))
-                    ? first : null;
-    }
-
-    // A product with variants is told twice by some programs: with its price, and as the variant at none.
-    private static bool IsRepeatedVariant(ShopLine line, ShopLine[] lines) =>
-        line.Amount == 0 && line.Row[Targets.Type] is { } type && lines.Any(other => other.Amount != 0
-            && other.Product == line.Product && other.Quantity == line.Quantity && other.Row[Targets.Type] != type);
-
-    private ShopLine? ReadLine(Record row, Faults faults)
-    {
-        var product = row[Targets.Product];
-        if (product is null)
-        {
-            faults.Add(row, "the line has no product");
-            return null;
-        }
-
-        if (row.Table.IsFee(product))
-        {
-            return null;
-        }
-
-        var quantity = row.Number(Targets.Quantity, faults) ?? (row.Table.Has(Targets.Quantity) ? null : 1);
-        if (quantity is null || quantity != decimal.Truncate(quantity.Value))
-        {
-            faults.Add(row, quantity is null ? "the line has no quantity" : $"quantity {quantity} is not an integer");
-            return null;
-        }
-
-        if (quantity == 0)
-        {
-            return null;
-        }
-
-        // Of a piece at 10.00 that comes to -10.00 the amount says which way it went.
-        if (row[Targets.Type] == OrderState.Refund
-            || (row.Number(Targets.Price, new Faults()) > 0 && row.Number(Targets.LinePrice, new Faults()) < 0))
-        {
-            quantity = -Math.Abs(quantity.Value);
-        }
-
-        var pieces = Math.Abs(quantity.Value);
-        var amount = row.Number(Targets.Price, faults) * pieces ?? row.Number(Targets.LinePrice, faults)
-            ?? (prices.TryGetValue(product, out var known) ? known * pieces : null);
-        if (amount is null && (row.Table.Has(Targets.Price) || row.Table.Has(Targets.LinePrice)))
-        {
-            faults.Add(row, "the line has no price");
-            return null;
-        }
-
-        if (quantity < 0 && amount is 0 or null)
-        {
-            faults.Add(row, "a quantity below zero without a price is a change of stock, no return");
-            return null;
-        }
-
-        var price = quantity < 0 ? Math.Abs(amount ?? 0) : amount ?? 0;
-        var paid = price > 0 ? Discounts.TakeOffLine(row, price, faults) : price;
-        return new ShopLine
-        {
-            Row = row,
-            Product = product.Length <= LongestId ? product : product[..LongestId],
-            Quantity = quantity.Value,
-            Amount = paid,
-            TakenOff = row[Targets.LinePrice] is null ? 0 : price - paid,
-            ListPrice = row.Number("listPrice", faults),
-            Cost = row.Number("cost", faults),
-        };
-    }
 
     private static DateTimeOffset Earliest(IReadOnlyList<Record> rows, Faults faults)
     {

@@ -43,7 +43,7 @@ internal sealed class OtherEvents(EventJson json, People people)
         }
 
         var actor = people.ActorOf(rows, $"payment-{payment}");
-        people.Learn(actor.Customer, rows, at);
+        people.Facts.Learn(actor.Customer, rows, at);
         var attempted = PaymentJson.Write(json, rows, at, actor, rows.First(Targets.Order), amount.Value,
             rows.Currency(), rows.With("succeeded")?.Flag("succeeded", faults));
         if (rows[0].Flag("disputed") != true)

@@ -7,20 +7,14 @@ namespace Ecom.Cli.Import;
 internal sealed class People : IDisposable
 {
     private const int MostNamed = 100_000;
-    private const int MostFactsInMemory = 100_000;
-
-    // What alone is worth telling; a country stands in the order already.
-    private static readonly string[] _telling =
-        [Targets.Email, "phone", "marketing", "gender", "birthday", "registered"];
-
-    private static readonly string[] _places = [Targets.Country, "region", "city"];
 
     private readonly Dictionary<string, string> _idsByKey = new(StringComparer.Ordinal);
     private readonly HashSet<ulong> _customers = [];
     private readonly HashSet<ulong> _visitors = [];
     private readonly List<string> _named = [];
-    private readonly DiskSort<PersonFacts> _facts =
-        new(PersonFacts.Compare, PersonFacts.Write, PersonFacts.Read, MostFactsInMemory);
+
+    /// <summary>What the files tell of the customers.</summary>
+    public KnownFacts Facts { get; } = new();
 
     /// <summary>Known customers; in files that know none, browsers.</summary>
     public int Count => _customers.Count > 0 ? _customers.Count : _visitors.Count;
@@ -53,7 +47,7 @@ internal sealed class People : IDisposable
         }
 
         See(id);
-        Learn(id, rows, rows.Time("registered", faults) ?? rows.Time(Targets.Time, faults) ?? default);
+        Facts.Learn(id, rows, rows.Time("registered", faults) ?? rows.Time(Targets.Time, faults) ?? default);
     }
 
     /// <summary>Whose some rows are.</summary>
@@ -86,56 +80,7 @@ internal sealed class People : IDisposable
         (rows.First(Targets.Customer) ?? rows.First(Targets.Email) ?? rows.First(Targets.CustomerKey)
             ?? rows.First(Targets.Visitor)) is not null;
 
-    /// <summary>Remembers what some rows say of a customer.</summary>
-    public void Learn(string? id, IReadOnlyList<Record> rows, DateTimeOffset at)
-    {
-        var fields = rows[0].Table.Fields;
-        if (id is null || !fields.Any(field => IsTelling(field) && rows.First(field) is not null))
-        {
-            return;
-        }
-
-        var told = fields.Where(field => IsTelling(field) || _places.Contains(field))
-            .Select(field => (Field: field, Value: ValueOf(rows, field)))
-            .Where(fact => fact.Value is not null)
-            .ToDictionary(fact => fact.Field, fact => fact.Value!);
-        _facts.Add(new PersonFacts(id, at, rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name, told));
-    }
-
-    /// <summary>One event for each customer of whom something is known: the newest that was told.</summary>
-    /// <param name="json">Writes events.</param>
-    /// <param name="otherwise">Time of what has none.</param>
-    public IEnumerable<PreparedEvent> Describe(EventJson json, DateTimeOffset otherwise)
-    {
-        PersonFacts? known = null;
-        foreach (var facts in _facts.Sorted())
-        {
-            if (known is not null && known.Id != facts.Id)
-            {
-                yield return known.ToEvent(json, otherwise);
-                known = null;
-            }
-
-            known = known is null ? facts : known.With(facts);
-        }
-
-        if (known is not null)
-        {
-            yield return known.ToEvent(json, otherwise);
-        }
-    }
-
-    public void Dispose() => _facts.Dispose();
-
-    private static bool IsTelling(string field) =>
-        _telling.Contains(field) || field.StartsWith(Targets.Trait, StringComparison.Ordinal);
-
-    private static string? ValueOf(IReadOnlyList<Record> rows, string field) => field switch
-    {
-        "registered" => rows.Time(field, new Faults())?.ToString("O"),
-        "marketing" => rows.With(field)?.Flag(field) switch { true => "yes", false => "no", null => null },
-        _ => rows.First(field),
-    };
+    public void Dispose() => Facts.Dispose();
 
     private string? IdOf(IReadOnlyList<Record> rows)
     {

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.RegularExpressions;
 using Ecom.Cli.Infrastructure;
 using Ecom.Simulator;
 
@@ -10,7 +9,7 @@ namespace Ecom.Cli.Import;
 /// <param name="time">Clock.</param>
 /// <param name="stateFolder">Where states of imports are kept.</param>
 /// <param name="findKnown">Finds those of some products that the catalogue has; null: none are looked for.</param>
-internal sealed partial class ShopImport(
+internal sealed class ShopImport(
     IngestionGateway gateway, TimeProvider time, string stateFolder,
     Func<IEnumerable<string>, CancellationToken, Task<IReadOnlySet<string>>>? findKnown = null)
 {
@@ -72,22 +71,7 @@ internal sealed partial class ShopImport(
             state.Save();
         }
 
-        var sent = state.Batches.Values.Sum(batch => batch.Events);
-        await _sender.SendEventsAsync(history.Events, state.Batches.Keys.ToHashSet(), batch =>
-        {
-            state.Reject(batch.Number, RejectedRowsOf(batch));
-            state.Batches[batch.Number] = TallyOf(batch, sentBefore);
-            state.Save();
-            sent += batch.Events.Count;
-            progress("Events", sent, history.EventCount);
-        }, cancellation);
-
-        var total = new Tally();
-        foreach (var batch in state.Batches.Values)
-        {
-            total.Add(batch);
-        }
-
+        var total = await SendEventsAsync(history, state, sentBefore, progress, cancellation);
         foreach (var (row, reason) in state.Rejected())
         {
             history.Rejected.Add(row.Table, row.Line, reason);
@@ -105,6 +89,29 @@ internal sealed partial class ShopImport(
             ResumedBatches = resumed,
             Seconds = watch.Elapsed.TotalSeconds,
         };
+    }
+
+    // The tally is of all batches, also those sent before an interruption.
+    private async Task<Tally> SendEventsAsync(History history, ImportState state, SentOrders sentBefore,
+        Action<string, int, int> progress, CancellationToken cancellation)
+    {
+        var sent = state.Batches.Values.Sum(batch => batch.Events);
+        await _sender.SendEventsAsync(history.Events, state.Batches.Keys.ToHashSet(), batch =>
+        {
+            state.Reject(batch.Number, BatchOutcome.RejectedRowsOf(batch));
+            state.Batches[batch.Number] = BatchOutcome.TallyOf(batch, sentBefore);
+            state.Save();
+            sent += batch.Events.Count;
+            progress("Events", sent, history.EventCount);
+        }, cancellation);
+
+        var total = new Tally();
+        foreach (var batch in state.Batches.Values)
+        {
+            total.Add(batch);
+        }
+
+        return total;
     }
 
     // A catalogue knows more of a product than an order does: only what earlier orders told is told again.
@@ -127,42 +134,6 @@ internal sealed partial class ShopImport(
         return tally;
     }
 
-    private static Tally TallyOf(SentBatch batch, SentOrders sentBefore)
-    {
-        var tally = batch.Tally();
-        var duplicates = batch.Verdicts.Where(one => one.Verdict.Status == Verdict.Duplicate).ToArray();
-        tally.ChangedEvents = duplicates.Count(one => sentBefore.HasChanged(one.Event));
-        sentBefore.Add(batch.Verdicts.Where(one => one.Verdict.Status != Verdict.Rejected && one.Event.Lines > 0)
-            .Select(one => (one.Event.Id, one.Event.Content)));
-        return tally;
-    }
-
-    private static IEnumerable<(SourceRow Row, string Reason)> RejectedRowsOf(SentBatch batch)
-    {
-        foreach (var (item, verdict) in batch.Verdicts)
-        {
-            if (verdict.Status == Verdict.Rejected)
-            {
-                var reason = string.Join(": ", new[] { verdict.Reason, verdict.Detail }.OfType<string>());
-                foreach (var row in item.Rows)
-                {
-                    yield return (row, reason);
-                }
-
-                continue;
-            }
-
-            foreach (var line in verdict.RejectedLines)
-            {
-                if (ProductNumber().Match(line.Path ?? "") is { Success: true } found
-                    && int.Parse(found.Groups[1].ValueSpan) is var number && number < item.Rows.Count)
-                {
-                    yield return (item.Rows[number], line.Reason);
-                }
-            }
-        }
-    }
-
     // The simulator goes on from a shop that has products and customers.
     private void SaveShop(History history)
     {
@@ -172,7 +143,4 @@ internal sealed partial class ShopImport(
             SavedShop.Save(stateFolder, shop);
         }
     }
-
-    [GeneratedRegex(@"products\[(\d+)\]")]
-    private static partial Regex ProductNumber();
 }

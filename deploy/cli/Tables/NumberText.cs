@@ -10,6 +10,7 @@ internal static class NumberText
     private const int GroupDigits = 3;
     private const char Minus = '\u2212';
     private const string Signs = "-\u2212\u2013+() \u00a0\u202f";
+    private const NumberStyles Plain = NumberStyles.Float;
 
     // Signs of money that are letters and no code of ISO 4217.
     private static readonly HashSet<string> _units = new(
@@ -22,7 +23,6 @@ internal static class NumberText
     /// <param name="number">The number; 0 if it is none.</param>
     public static bool TryRead(ReadOnlySpan<char> text, char point, out decimal number)
     {
-        const NumberStyles Plain = NumberStyles.Float;
         if ((point == '.' || !text.ContainsAny('.', ','))
             && decimal.TryParse(text, Plain, CultureInfo.InvariantCulture, out number))
         {
@@ -35,6 +35,19 @@ internal static class NumberText
             return false;
         }
 
+        if (!TryReadGrouped(text, point, out number))
+        {
+            return false;
+        }
+
+        number = isNegative ? -number : number;
+        return true;
+    }
+
+    // Digits with signs between their thousands.
+    private static bool TryReadGrouped(ReadOnlySpan<char> text, char point, out decimal number)
+    {
+        number = 0;
         Span<char> plain = stackalloc char[text.Length];
         var length = 0;
         var sinceGroup = -1;
@@ -57,14 +70,8 @@ internal static class NumberText
             }
         }
 
-        if (sinceGroup is not (-1 or GroupDigits)
-            || !decimal.TryParse(plain[..length], Plain, CultureInfo.InvariantCulture, out number))
-        {
-            return false;
-        }
-
-        number = isNegative ? -number : number;
-        return true;
+        return sinceGroup is -1 or GroupDigits
+            && decimal.TryParse(plain[..length], Plain, CultureInfo.InvariantCulture, out number);
     }
 
     private static bool IsBetweenThousands(char letter) =>

@@ -20,7 +20,6 @@ internal static class TimeText
     private const int FirstSerialDay = 20_000;
     private const int LastSerialDay = 80_000;
     private static readonly SearchValues<char> _digitsAndPoint = SearchValues.Create("0123456789.");
-    private static readonly SearchValues<char> _digitsAndSigns = SearchValues.Create("0123456789.,");
 
     private static readonly TimeZoneInfo _elsewhere =
         TimeZoneInfo.CreateCustomTimeZone("elsewhere", TimeSpan.FromHours(5), null, null);
@@ -35,7 +34,7 @@ internal static class TimeText
         text = text.Trim();
         if (DateNumbers.TryRead(text, out var numbers, out var rest))
         {
-            return numbers.ToDate(order) is { } date && TryReadClock(rest, out var clock, out var stated)
+            return numbers.ToDate(order) is { } date && ClockText.TryRead(rest, out var clock, out var stated)
                 && TryPlace(date + clock, stated, zone, out time);
         }
 
@@ -44,7 +43,7 @@ internal static class TimeText
             return TryReadCount(text, zone, out time);
         }
 
-        return (MonthNames.TryRead(text, out var day, out rest) && TryReadClock(rest, out var hours, out var named)
+        return (MonthNames.TryRead(text, out var day, out rest) && ClockText.TryRead(rest, out var hours, out var named)
                 && TryPlace(day + hours, named, zone, out time))
             || TryReadNamed(text, zone, out time);
     }
@@ -52,7 +51,7 @@ internal static class TimeText
     /// <summary>Whether the text says from which zone its time is.</summary>
     public static bool StatesZone(ReadOnlySpan<char> text) =>
         DateNumbers.TryRead(text.Trim(), out _, out var rest)
-            ? TryReadClock(rest, out _, out var stated) && !stated.IsEmpty
+            ? ClockText.TryRead(rest, out _, out var stated) && !stated.IsEmpty
             : TryRead(text, DateOrder.DayFirst, TimeZoneInfo.Utc, out var here)
                 && TryRead(text, DateOrder.DayFirst, _elsewhere, out var there) && here == there;
 
@@ -60,7 +59,7 @@ internal static class TimeText
         DateTime local, ReadOnlySpan<char> stated, TimeZoneInfo zone, out DateTimeOffset time)
     {
         time = default;
-        if (!TryReadOffset(stated, out var by))
+        if (!ClockText.TryReadOffset(stated, out var by))
         {
             var named = stated.IsEmpty ? zone : ZoneNames.Find(stated);
             if (named is null)
@@ -74,102 +73,6 @@ internal static class TimeText
         var isPlace = local.Ticks - by.Ticks is > 0 and < 3_155_378_975_999_999_999 && by.Duration().TotalHours <= 14;
         time = isPlace ? new DateTimeOffset(local, by).ToUniversalTime() : default;
         return isPlace;
-    }
-
-    // "T09:15:02.5Z", " 9:15 PM", " 09:15:02 +0100", " 09.15 Europe/Berlin", " 9h15", or nothing: midnight.
-    private static bool TryReadClock(ReadOnlySpan<char> text, out TimeSpan clock, out ReadOnlySpan<char> zone)
-    {
-        clock = default;
-        zone = default;
-        text = text.TrimStart("T, ");
-        if (text.IsEmpty)
-        {
-            return true;
-        }
-
-        if (!DateNumbers.TryNumber(ref text, out var hours, out _) || text is not [':' or '.' or 'h', ..])
-        {
-            return false;
-        }
-
-        var sign = text[0];
-        text = text[1..];
-        if (!DateNumbers.TryNumber(ref text, out var minutes, out _))
-        {
-            return false;
-        }
-
-        var seconds = 0.0;
-        if (!text.IsEmpty && text[0] == sign)
-        {
-            var end = text[1..].IndexOfAnyExcept(_digitsAndSigns);
-            var part = end < 0 ? text[1..] : text[1..(end + 1)];
-            Span<char> plain = stackalloc char[Math.Min(part.Length, 20)];
-            part[..plain.Length].Replace(plain, ',', '.');
-            if (!double.TryParse(plain, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out seconds))
-            {
-                return false;
-            }
-
-            text = text[(part.Length + 1)..];
-        }
-
-        text = text.Trim();
-        if (HalfOfDay(text) is > 0 and var length)
-        {
-            hours = (hours % 12) + (text[0] is 'p' or 'P' ? 12 : 0);
-            text = text[length..].Trim();
-        }
-
-        clock = new TimeSpan(hours, minutes, 0) + TimeSpan.FromMicroseconds(Math.Round(seconds * Million));
-        var note = text.IndexOf('(');
-        zone = (note < 0 ? text : text[..note]).Trim();
-        zone = zone.Equals("Uhr", StringComparison.OrdinalIgnoreCase) ? default : zone;
-        return hours < 24 && minutes < 60 && seconds < 61;
-    }
-
-    // Letters of "PM", "pm" or "p. m.", as Spanish spreadsheets write it; 0 if the text begins with something else.
-    private static int HalfOfDay(ReadOnlySpan<char> text)
-    {
-        if (text is not ['a' or 'A' or 'p' or 'P', ..])
-        {
-            return 0;
-        }
-
-        var at = 1;
-        while (at < text.Length && (text[at] == '.' || char.IsWhiteSpace(text[at])))
-        {
-            at++;
-        }
-
-        if (at == text.Length || text[at] is not ('m' or 'M'))
-        {
-            return 0;
-        }
-
-        at += at + 1 < text.Length && text[at + 1] == '.' ? 2 : 1;
-        return at < text.Length && char.IsLetter(text[at]) ? 0 : at;
-    }
-
-    // "+01:00", "-0500", "GMT+1".
-    private static bool TryReadOffset(ReadOnlySpan<char> text, out TimeSpan offset)
-    {
-        offset = default;
-        var sign = text.IndexOfAny('+', '-');
-        if (sign < 0 || (sign > 0 && text[..sign].Trim() is not ("GMT" or "UTC")))
-        {
-            return false;
-        }
-
-        var digits = text[(sign + 1)..].ToString().Replace(":", "", StringComparison.Ordinal);
-        if (digits.Length > 4 || !int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var value))
-        {
-            return false;
-        }
-
-        var (hours, minutes) = digits.Length <= 2 ? (value, 0) : (value / 100, value % 100);
-        offset = new TimeSpan(hours, minutes, 0) * (text[sign] == '-' ? -1 : 1);
-        return true;
     }
 
     // 20260311, 20260311091502, seconds since 1970 or thousandths and so on of them, days of a spreadsheet.

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.IO.Compression;
 using System.Xml;
 using Ecom.Cli.Infrastructure;
 using ExcelDataReader;
@@ -9,8 +8,6 @@ namespace Ecom.Cli.Tables;
 /// <summary>A visible sheet of an Excel workbook. Formulas count by the values that are stored with them.</summary>
 internal sealed class WorkbookTable : Table
 {
-    private const int MostCheckedCells = 5_000;
-
     private readonly ByteSource _source;
     private readonly int _sheet;
 
@@ -39,7 +36,7 @@ internal sealed class WorkbookTable : Table
     /// <exception cref="SetupException">It is damaged or protected, or a formula has no value.</exception>
     public static IReadOnlyList<Table> Sheets(ByteSource source)
     {
-        RequireValues(source);
+        WorkbookFormulas.RequireValues(source);
         var tables = new List<Table>();
         var sheets = 1;
         for (var sheet = 0; sheet < sheets; sheet++)
@@ -101,61 +98,6 @@ internal sealed class WorkbookTable : Table
             throw new SetupException(
                 $"{source.Name}: the workbook is incomplete or damaged ({damaged.Message}).", damaged);
         }
-    }
-
-    // Programs that write workbooks without a spreadsheet's help leave formulas without their results.
-    private static void RequireValues(ByteSource source)
-    {
-        using var bytes = source.Open();
-        if (bytes.ReadByte() != 'P')
-        {
-            return;
-        }
-
-        bytes.Position = 0;
-        using var parts = new ZipArchive(bytes);
-        foreach (var sheet in parts.Entries.Where(part => part.FullName.StartsWith(
-            "xl/worksheets/", StringComparison.Ordinal) && part.Name.EndsWith(".xml", StringComparison.Ordinal)))
-        {
-            using var xml = XmlReader.Create(sheet.Open());
-            if (FindEmptyFormula(xml) is { } cell)
-            {
-                throw new SetupException($"{source.Name}, cell {cell}: the formula has no stored value. Open the "
-                    + "workbook in a spreadsheet program and save it, or save the sheet as CSV.");
-            }
-        }
-    }
-
-    private static string? FindEmptyFormula(XmlReader xml)
-    {
-        var (cell, isFormula, hasValue) = ("", false, false);
-        for (var seen = 0; seen < MostCheckedCells && xml.Read();)
-        {
-            if (xml.NodeType != XmlNodeType.Element)
-            {
-                continue;
-            }
-
-            switch (xml.LocalName)
-            {
-                case "c" when isFormula && !hasValue:
-                    return cell;
-                case "c":
-                    (cell, isFormula, hasValue) = (xml.GetAttribute("r") ?? "", false, false);
-                    seen++;
-                    break;
-                case "f":
-                    isFormula = true;
-                    break;
-                case "v" or "is":
-                    hasValue = true;
-                    break;
-                default:
-                    break;
-            }
-        }
-
-        return isFormula && !hasValue ? cell : null;
     }
 
     private sealed class Reader(IExcelDataReader workbook, IReadOnlyList<string[]> head) : CellReader

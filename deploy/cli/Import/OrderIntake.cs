@@ -1,0 +1,136 @@
+namespace Ecom.Cli.Import;
+
+/// <summary>Decides which rows of an order count and whether it is taken, and makes its events.</summary>
+internal sealed class OrderIntake(
+    People people, Catalogue catalogue, HistoryFigures figures, EventJson json, Action<PreparedEvent> add)
+{
+    private readonly OrderReader _reader = new(people, catalogue.Prices);
+
+    /// <summary>Takes in the rows with one order number.</summary>
+    public void Add(IReadOnlyList<Record> group, Faults faults)
+    {
+        if (group[0].Key.Length == 0)
+        {
+            faults.Add(group[0], "the row has no order number");
+            return;
+        }
+
+        var rows = WithoutRepeated(group);
+        var lines = rows.Count(OrderReader.IsLine);
+        if (IsOfSeveral(rows))
+        {
+            figures.AddUnread(lines);
+            faults.Add(rows[0], $"number {group[0].Key} stands for orders of several customers on several days: name "
+                + "an order by two columns, as in \"order\": \"Date + Receipt No\" of a mapping");
+            return;
+        }
+
+        var state = new OrderState(rows);
+        if (state.Status == OrderState.Nothing)
+        {
+            people.ActorOf(rows, "");
+            figures.AddUnsold(state.StatedBy!.Value.Word.ToLowerInvariant(), lines);
+            return;
+        }
+
+        if (state.Status is not (null or OrderState.Sale or OrderState.Refund))
+        {
+            figures.AddUnread(lines);
+            faults.Add(state.StatedBy!.Value.Row,
+                $"status '{state.Status}' is not known; a mapping says whether it means sale, none or refund");
+            return;
+        }
+
+        Read(rows, state, lines, faults);
+    }
+
+    private void Read(IReadOnlyList<Record> rows, OrderState state, int lines, Faults faults)
+    {
+        var order = _reader.Read(rows, state, faults);
+        if (order.IsFree && rows[0].Table.Has(Targets.Price) && !People.Names(rows))
+        {
+            foreach (var row in rows)
+            {
+                faults.Add(row, "goods without a price that nobody bought are a change of stock, no sale");
+            }
+        }
+
+        if (faults.Found.Count > 0)
+        {
+            figures.AddUnread(lines);
+            return;
+        }
+
+        figures.Add(order, lines);
+        catalogue.Sell(order);
+        people.Facts.Learn(order.Actor.Customer, rows, order.PlacedAt);
+        foreach (var item in new OrderEvents(json).Of(order, rows))
+        {
+            add(item);
+        }
+
+        if (rows.First(Targets.Payment) is not null)
+        {
+            add(PaymentJson.Attempt(json, order, rows));
+        }
+    }
+
+    // Tills count from 1 again each day, or year.
+    private static bool IsOfSeveral(IReadOnlyList<Record> rows)
+    {
+        var buyers = rows
+            .Select(row => (Who: row[Targets.Email] ?? row[Targets.Customer], When: row.Stated(Targets.Time)))
+            .Where(buyer => buyer is { Who: not null, When: not null } && !CellWords.IsNobody(buyer.Who))
+            .DistinctBy(buyer => buyer.Who, StringComparer.OrdinalIgnoreCase);
+        return rows[0].Table == rows[^1].Table && buyers.DistinctBy(buyer => buyer.When).Skip(1).Any();
+    }
+
+    // Exports overlap: an order that stands in several counts as the last one has it. An export in parts may end in the
+    // middle of an order: then no product stands in both.
+    private IReadOnlyList<Record> WithoutRepeated(IReadOnlyList<Record> group)
+    {
+        var rows = group;
+        var last = group[^1].Table;
+        if (group[0].Table != last && group[0].Table.Mapping.Name == last.Mapping.Name)
+        {
+            var products = group.Where(row => row.Table == last).Select(row => row[Targets.Product]).ToHashSet();
+            var isRepeated = group.Any(row => row.Table != last && products.Contains(row[Targets.Product]));
+            rows = isRepeated ? [.. group.Where(row => row.Table == last)] : group;
+        }
+
+        if (last.Mapping.Holds == RecordKind.Events)
+        {
+            rows = WithoutReloads(rows);
+        }
+
+        if (last.Mapping.RepeatedRows == RepeatedRows.Drop && rows.Count > 1)
+        {
+            rows = [.. rows.Distinct(Record.SameContent)];
+        }
+
+        if (rows.Count < group.Count)
+        {
+            figures.RepeatedLines += group.Count(OrderReader.IsLine) - rows.Count(OrderReader.IsLine);
+        }
+
+        return rows;
+    }
+
+    // A page of thanks that is loaded again tells the same purchase once more.
+    private static IReadOnlyList<Record> WithoutReloads(IReadOnlyList<Record> rows)
+    {
+        var kept = new List<Record>();
+        var products = new HashSet<(string? Event, string? Product)>();
+        foreach (var told in rows.GroupBy(row => (row.Table, row.Line)))
+        {
+            var named = told.Select(row => (row[Targets.Event], row[Targets.Product])).ToArray();
+            if (!named.Any(products.Contains))
+            {
+                kept.AddRange(told);
+                products.UnionWith(named);
+            }
+        }
+
+        return kept;
+    }
+}
