@@ -21,26 +21,12 @@ internal static class HistoryDisplay
         var figures = history.Figures;
         if (figures.First is { } first && figures.Last is { } last)
         {
-            var days = first.Date == last.Date ? Day(first, withYear: true)
-                : $"{Day(first, first.Year != last.Year)} – {Day(last, withYear: true)}";
-            var shift = report.ShiftDays == 0 ? "dates stay as they are"
-                : string.Create(_english, $"all dates move by {report.ShiftDays:+0;-0} days");
-            yield return "  " + Joined(
-                figures.Orders > 0 ? Count(figures.Orders, "order") : null,
-                Counts(figures.Events),
-                $"{days}, {shift}",
-                report.Customers > 0 ? Count(report.Customers, "customer") : null,
-                history.People.AreHashed ? "known by e-mail, of which a hash is kept" : null);
+            yield return "  " + PeriodLine(history, report, first, last);
         }
 
         if (figures.Orders > 0 || report.Refunds > 0)
         {
-            yield return "  " + Joined(
-                $"{Count(report.Sales, "sale")}, {report.Currency} {Money(report.Revenue)}",
-                CurrencyNote(history, shop),
-                Refunds(figures, report),
-                figures.LeftOut.Count > 0 ? $"left out: {Counts(figures.LeftOut)}" : null,
-                report.OtherCurrencies is { } others ? $"also in {string.Join(", ", others.Keys)}" : null);
+            yield return "  " + SalesLine(history, report, shop);
         }
 
         if (history.Catalogue.Listed is { Products: > 0 } listed)
@@ -68,6 +54,28 @@ internal static class HistoryDisplay
         yield return $"  {Count(report.Rejected, "line")} cannot be read"
             + (report.KeptBack > 0 ? $", {report.KeptBack} of the same orders are kept back" : "");
     }
+
+    private static string PeriodLine(History history, ImportReport report, DateTimeOffset first, DateTimeOffset last)
+    {
+        var figures = history.Figures;
+        var days = first.Date == last.Date ? Day(first, withYear: true)
+            : $"{Day(first, first.Year != last.Year)} – {Day(last, withYear: true)}";
+        var shift = report.ShiftDays == 0 ? "dates stay as they are"
+            : string.Create(_english, $"all dates move by {report.ShiftDays:+0;-0} days");
+        return Joined(
+            figures.Orders > 0 ? Count(figures.Orders, "order") : null,
+            Counts(figures.Events),
+            $"{days}, {shift}",
+            report.Customers > 0 ? Count(report.Customers, "customer") : null,
+            history.People.AreHashed ? "known by e-mail, of which a hash is kept" : null);
+    }
+
+    private static string SalesLine(History history, ImportReport report, ShopSettings shop) => Joined(
+        $"{Count(report.Sales, "sale")}, {report.Currency} {Money(report.Revenue)}",
+        CurrencyNote(history, shop),
+        Refunds(history.Figures, report),
+        history.Figures.LeftOut.Count > 0 ? $"left out: {Counts(history.Figures.LeftOut)}" : null,
+        report.OtherCurrencies is { } others ? $"also in {string.Join(", ", others.Keys)}" : null);
 
     private static string TableLine(MappedTable table)
     {

@@ -128,6 +128,13 @@ internal static class ImportCommand
             await ShowUsesAsync(target!, cancellation);
         }
 
+        await WriteFilesAsync(parsed, history, report, cancellation);
+        return (isDry || !report.DryRun) && report.IsGood ? 0 : 1;
+    }
+
+    private static async Task WriteFilesAsync(
+        ParseResult parsed, History history, ImportReport report, CancellationToken cancellation)
+    {
         foreach (var written in RejectedFile.WriteAll(history, StateFolder, parsed.GetValue(_rejected)))
         {
             Terminal.Write($"  rejected lines, with reasons: {written}");
@@ -137,8 +144,6 @@ internal static class ImportCommand
         {
             await File.WriteAllTextAsync(json, JsonSerializer.Serialize(report, TransferDisplay.Json), cancellation);
         }
-
-        return (isDry || !report.DryRun) && report.IsGood ? 0 : 1;
     }
 
     private static bool IsHere(ParseResult parsed) => parsed.GetValue(_url) is null;

@@ -1,6 +1,4 @@
 using System.CommandLine;
-using System.Net;
-using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
@@ -101,7 +99,7 @@ internal static class PlanCommand
         using var http = system.Connect();
         http.Timeout = _longest;
         JsonNode answer = null!;
-        async Task Send() => answer = await SendAsync(
+        async Task Send() => answer = await PlanSheet.SendAsync(
             http, system.Address("forecasting", $"/v1/{what}"), file, charset, cancellation);
         if (json)
         {
@@ -115,30 +113,6 @@ internal static class PlanCommand
         }
 
         return answer["wrong"]!.AsArray().Count == 0 ? 0 : 1;
-    }
-
-    private static async Task<JsonNode> SendAsync(
-        HttpClient http, Uri address, FileInfo file, string? charset, CancellationToken cancellation)
-    {
-        // Plans are put in place of older ones; what was seen elsewhere is added.
-        var method = address.AbsolutePath.EndsWith("market-prices", StringComparison.Ordinal)
-            ? HttpMethod.Post
-            : HttpMethod.Put;
-        using var request = new HttpRequestMessage(method, address) { Content = new StreamContent(file.OpenRead()) };
-        request.Content.Headers.ContentType = new MediaTypeHeaderValue("text/csv", charset);
-        try
-        {
-            using var response = await http.SendAsync(request, cancellation);
-            var answer = JsonNode.Parse(await response.Content.ReadAsStringAsync(cancellation))!;
-            return response.StatusCode == HttpStatusCode.OK
-                ? answer
-                : throw new SetupException($"{file.Name}: {answer["detail"] ?? answer["title"]}");
-        }
-        catch (HttpRequestException failure)
-        {
-            throw new SetupException(
-                $"{address} does not answer ({failure.Message}). See ./ecom status and ./ecom logs.", failure);
-        }
     }
 
     private static void Show(string what, JsonNode answer)

@@ -37,7 +37,7 @@ internal static class TransferDisplay
         }
         else
         {
-            AnsiConsole.Write(Table(report));
+            AnsiConsole.Write(ReportTable.Of(report));
             var seconds = report.Seconds.ToString("0.0", CultureInfo.InvariantCulture);
             AnsiConsole.MarkupLineInterpolated($"{report.Source}: {seconds} s, {report.EventsPerSecond:N0} events/s");
             if (report.ShiftDays != 0)
@@ -90,69 +90,5 @@ internal static class TransferDisplay
                 AnsiConsole.MarkupLineInterpolated($"{stage}{counts}");
             }
         });
-    }
-
-    private static Table Table(ImportReport report)
-    {
-        var hasLines = report.Lines > 0;
-        var table = new Table().Border(TableBorder.Rounded);
-        table.AddColumn("");
-        table.AddColumn(new TableColumn("events").RightAligned());
-        if (hasLines)
-        {
-            table.AddColumn(new TableColumn("lines of the file").RightAligned());
-        }
-
-        Row("accepted", report.Tally.AcceptedEvents, report.Tally.AcceptedLines);
-        if (hasLines)
-        {
-            Row("duplicate within the file", null, report.DuplicateLinesInFile);
-        }
-
-        Row("duplicate: sent before", report.Tally.DuplicateEvents, report.Tally.DuplicateLines);
-        if (report.ChangedSince > 0)
-        {
-            Row("  of these changed since, not taken", report.ChangedSince, null);
-        }
-
-        var reasons = report.Tally.RejectedEvents.Keys.Union(report.Tally.RejectedLines.Keys);
-        foreach (var reason in reasons.Order(StringComparer.Ordinal))
-        {
-            Row($"rejected: {reason}", report.Tally.RejectedEvents.GetValueOrDefault(reason),
-                report.Tally.RejectedLines.GetValueOrDefault(reason));
-        }
-
-        if (report.LinesNotSent > 0)
-        {
-            Row("no sale, or kept back", null, report.LinesNotSent);
-        }
-
-        table.AddEmptyRow();
-        Row("sum", report.Tally.Events, report.Tally.Lines + report.DuplicateLinesInFile + report.LinesNotSent);
-        Row("products in the catalogue", report.Products, null);
-        if (report.UnchangedProducts > 0)
-        {
-            Row("products unchanged", report.UnchangedProducts, null);
-        }
-
-        foreach (var (reason, count) in report.RejectedProducts)
-        {
-            Row($"products refused: {reason}", count, null);
-        }
-
-        if (hasLines)
-        {
-            table.Caption = new TableTitle(report.AddsUp
-                ? $"Every one of the {report.Lines:N0} lines is accounted for."
-                : $"The file has {report.Lines:N0} lines: the sum is wrong.");
-        }
-
-        return table;
-
-        void Row(string name, int? events, int? lines)
-        {
-            string[] cells = [Markup.Escape(name), $"{events:N0}", $"{lines:N0}"];
-            table.AddRow(hasLines ? cells : cells[..2]);
-        }
     }
 }

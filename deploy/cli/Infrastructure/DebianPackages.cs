@@ -5,10 +5,6 @@ namespace Ecom.Cli.Infrastructure;
 /// <summary>The servers' programs, from the distribution's packages.</summary>
 internal static class DebianPackages
 {
-    private const string PolicyPath = "/usr/sbin/policy-rc.d";
-    private const string SavedPolicyPath = PolicyPath + ".before-ecom";
-    private const string PolicyText = "#!/bin/sh\n# written by ecom while it installs packages\nexit 101\n";
-
     public const string RedisProgram = "/usr/bin/redis-server";
     public const string RabbitMqProgram = "/usr/lib/rabbitmq/bin/rabbitmq-server";
     public const string RabbitMqControl = "/usr/lib/rabbitmq/bin/rabbitmqctl";
@@ -39,7 +35,6 @@ internal static class DebianPackages
             : null;
     }
 
-
     /// <summary>Installs packages where they are missing, if permitted.</summary>
     /// <param name="wanted">Names of servers, for example <see cref="PostgresServer.Name"/>, or programs.</param>
     /// <param name="report">Called with what is installed.</param>
@@ -50,7 +45,7 @@ internal static class DebianPackages
     public static async Task EnsureAsync(
         IEnumerable<string> wanted, Action<string> report, CancellationToken cancellation)
     {
-        RestorePolicy();
+        StartPolicy.Restore();
         var missing = wanted.Select(PackageOf).Where(package => !Has(package)).ToArray();
         if (missing.Length == 0)
         {
@@ -66,7 +61,7 @@ internal static class DebianPackages
         }
 
         report($"installing {string.Join(", ", missing)} (about a minute)");
-        ForbidStarts();
+        StartPolicy.ForbidStarts();
         try
         {
             await AptAsync(["update", "-q"], report, cancellation);
@@ -74,7 +69,7 @@ internal static class DebianPackages
         }
         finally
         {
-            RestorePolicy();
+            StartPolicy.Restore();
         }
 
         var still = missing.Where(package => !Has(package)).ToArray();
@@ -122,40 +117,6 @@ internal static class DebianPackages
         {
             throw new SetupException(
                 $"apt-get {string.Join(' ', arguments)} failed:\n{ExternalCommand.Tail(result.Output)}");
-        }
-    }
-
-    // Packages of servers start a system-wide server when they are configured; this is Debian's way to say no.
-    private static void ForbidStarts()
-    {
-        if (File.Exists(PolicyPath))
-        {
-            File.Move(PolicyPath, SavedPolicyPath, overwrite: true);
-        }
-
-        File.WriteAllText(PolicyPath, PolicyText);
-        File.SetUnixFileMode(
-            PolicyPath,
-            UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
-            | UnixFileMode.GroupRead | UnixFileMode.GroupExecute | UnixFileMode.OtherRead | UnixFileMode.OtherExecute);
-    }
-
-    // Also run at the start: a command that was killed while it installed has left its policy behind.
-    private static void RestorePolicy()
-    {
-        if (!Environment.IsPrivilegedProcess)
-        {
-            return;
-        }
-
-        if (File.Exists(PolicyPath) && File.ReadAllText(PolicyPath) == PolicyText)
-        {
-            File.Delete(PolicyPath);
-        }
-
-        if (File.Exists(SavedPolicyPath))
-        {
-            File.Move(SavedPolicyPath, PolicyPath, overwrite: true);
         }
     }
 }

@@ -68,54 +68,14 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
         }
     }
 
-    private IEnumerable<Container> Containers() =>
+    private IEnumerable<ServerContainer> Containers() =>
     [
-        new Container
-        {
-            Server = PostgresServer.Name,
-            Image = "postgres:15",
-            Port = 5432,
-            DataPath = "/var/lib/postgresql/data",
-            Environment = new() { ["POSTGRES_PASSWORD"] = instance.Secret(PostgresServer.Name) },
-            Arguments =
-            [
-                "-c", "shared_buffers=256MB", "-c", "max_connections=120", "-c", "max_locks_per_transaction=512",
-            ],
-            Answers = _postgres.AnswersAsync,
-        },
-        new Container
-        {
-            Server = RedisServer.Name,
-            Image = "redis:7",
-            Port = 6379,
-            DataPath = "/data",
-            Environment = [],
-            Arguments =
-            [
-                "redis-server", "--requirepass", instance.Secret(RedisServer.Name),
-                "--appendonly", "yes", "--maxmemory-policy", "noeviction",
-                "--auto-aof-rewrite-percentage", "200", "--rdbcompression", "no",
-            ],
-            Answers = _ => _redis.AnswersAsync(),
-        },
-        new Container
-        {
-            Server = RabbitMqServer.Name,
-            Image = "rabbitmq:3.13-management",
-            Port = 5672,
-            DataPath = "/var/lib/rabbitmq",
-            Environment = new()
-            {
-                ["RABBITMQ_DEFAULT_USER"] = RabbitMqServer.User,
-                ["RABBITMQ_DEFAULT_PASS"] = instance.Secret(RabbitMqServer.Name),
-                ["RABBITMQ_DEFAULT_VHOST"] = RabbitMqServer.VirtualHost,
-            },
-            Arguments = [],
-            Answers = _rabbitMq.AnswersAsync,
-        },
+        ServerContainer.Of(instance, _postgres),
+        ServerContainer.Of(instance, _redis),
+        ServerContainer.Of(instance, _rabbitMq),
     ];
 
-    private async Task StartAsync(Container container, CancellationToken cancellation)
+    private async Task StartAsync(ServerContainer container, CancellationToken cancellation)
     {
         var name = NameOf(container.Server);
         if (await RunsAsync(name, cancellation))
@@ -146,7 +106,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
         }
     }
 
-    private async Task WaitAsync(Container container, Action<string> report, CancellationToken cancellation)
+    private async Task WaitAsync(ServerContainer container, Action<string> report, CancellationToken cancellation)
     {
         var name = NameOf(container.Server);
         for (var waited = TimeSpan.Zero; !await container.Answers(cancellation); waited += _poll)
@@ -171,21 +131,4 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
     }
 
     private string NameOf(string server) => $"ecom-{instance.Hash}-{server}";
-
-    private sealed record Container
-    {
-        public required string Server { get; init; }
-
-        public required string Image { get; init; }
-
-        public required int Port { get; init; }
-
-        public required string DataPath { get; init; }
-
-        public required Dictionary<string, string> Environment { get; init; }
-
-        public required IReadOnlyList<string> Arguments { get; init; }
-
-        public required Func<CancellationToken, Task<bool>> Answers { get; init; }
-    }
 }

@@ -42,18 +42,7 @@ internal static class ExternalCommand
 
         process.OutputDataReceived += Collect;
         process.ErrorDataReceived += Collect;
-        try
-        {
-            process.Start();
-        }
-        catch (Win32Exception failure)
-        {
-            throw new SetupException($"Cannot start {start.FileName}: {failure.Message}", failure);
-        }
-
-        process.StandardInput.Close();
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
+        Start(process);
         try
         {
             await process.WaitForExitAsync(cancellation);
@@ -82,4 +71,20 @@ internal static class ExternalCommand
 
     public static string Tail(string text, int lines = LinesShownOnFailure) =>
         string.Join('\n', text.TrimEnd().Split('\n').TakeLast(lines));
+
+    private static void Start(Process process)
+    {
+        try
+        {
+            process.Start();
+        }
+        catch (Win32Exception failure)
+        {
+            throw new SetupException($"Cannot start {process.StartInfo.FileName}: {failure.Message}", failure);
+        }
+
+        process.StandardInput.Close();
+        process.BeginOutputReadLine();
+        process.BeginErrorReadLine();
+    }
 }

@@ -79,7 +79,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             await _services.WaitUntilReadyAsync(service, cancellation);
             report($"{service.Name} is ready at {ServiceEnvironment.AddressOf(instance, service)}");
         }));
-        _services.RemoveOldPrograms();
+        ServicePrograms.RemoveOld(instance);
     }
 
     /// <summary>Starts the servers alone, if they do not run.</summary>

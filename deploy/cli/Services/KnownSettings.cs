@@ -21,13 +21,13 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
     {
         var programs = new AssemblyLoadContext("settings", isCollectible: true);
         var folders = ServiceDefinition.All
-            .Select(service => Path.GetDirectoryName(ServiceProcesses.BuiltProgram(service))!).ToArray();
+            .Select(service => Path.GetDirectoryName(ServicePrograms.BuiltProgram(service))!).ToArray();
         programs.Resolving += (_, name) => folders
             .Select(folder => Path.Combine(folder, name.Name + ".dll"))
             .Where(File.Exists).Select(Load).FirstOrDefault();
         string[] files =
         [
-            .. ServiceDefinition.All.Select(ServiceProcesses.BuiltProgram),
+            .. ServiceDefinition.All.Select(ServicePrograms.BuiltProgram),
             Path.Combine(folders[0], "Ecom.ServiceDefaults.dll"),
         ];
         return new KnownSettings([.. files.Select(Load).SelectMany(TypesOf)]);

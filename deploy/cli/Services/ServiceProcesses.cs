@@ -2,7 +2,6 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Pack;
 
 namespace Ecom.Cli.Services;
 
@@ -18,11 +17,6 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     private static readonly TimeSpan _launchPoll = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan _launchLimit = TimeSpan.FromSeconds(10);
-
-    private static readonly Lock _copying = new();
-
-    public static string BuiltProgram(ServiceDefinition service) =>
-        Path.Combine(BuildFolder(service), service.Assembly + ".dll");
 
     /// <summary>Gives every service that does not run a port.</summary>
     public async Task TakePortsAsync(CancellationToken cancellation)
@@ -48,7 +42,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
         }
 
         await StopAsync(service.Name, cancellation);
-        var programs = CopyPrograms(service);
+        var programs = ServicePrograms.Copy(instance, service);
         instance.Processes.Start(new DetachedStart
         {
             Name = service.Name,
@@ -107,19 +101,6 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     public Task StopAsync(string name, CancellationToken cancellation) =>
         instance.Processes.StopAsync(name, OwnProcesses.Terminate, _patience, cancellation);
 
-    /// <summary>Deletes programs of other versions of the package, which nothing runs from any more.</summary>
-    public void RemoveOldPrograms()
-    {
-        if (InstalledPackage.Programs is not null)
-        {
-            foreach (var folder in Directory.GetDirectories(Path.Combine(instance.Root, "services"))
-                .Where(folder => Path.GetFileName(folder) != InstalledPackage.ReadVersion()))
-            {
-                Directory.Delete(folder, recursive: true);
-            }
-        }
-    }
-
     private async Task<(bool Ready, string Answer)> AskAsync(ServiceDefinition service, CancellationToken cancellation)
     {
         try
@@ -140,29 +121,12 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
         }
     }
 
-    // A package has the programs of all services in one folder: the first one copies them.
-    private string CopyPrograms(ServiceDefinition service)
-    {
-        var name = InstalledPackage.Programs is null ? service.Name : InstalledPackage.ReadVersion();
-        var copy = Path.Combine(instance.Root, "services", name);
-        lock (_copying)
-        {
-            ProgramCopy.Update(BuildFolder(service), copy);
-        }
-
-        return copy;
-    }
-
-    private static string BuildFolder(ServiceDefinition service) =>
-        InstalledPackage.Programs
-        ?? Path.Combine(Repository.Root, "artifacts", "bin", service.Assembly, "release");
-
     private static string Fingerprint(ServiceDefinition service, IReadOnlyDictionary<string, string> environment)
     {
         var variables = environment
             .OrderBy(variable => variable.Key, StringComparer.Ordinal)
             .Select(variable => $"{variable.Key}={variable.Value}");
-        var text = SourceStamp.Of([BuildFolder(service)]) + string.Join('\n', variables);
+        var text = SourceStamp.Of([ServicePrograms.BuildFolder(service)]) + string.Join('\n', variables);
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
 }

@@ -35,7 +35,7 @@ internal static class SourceStamp
 
         const string StampFile = "build.stamp";
         var stamp = Of(_sources.Select(source => Path.Combine(Repository.Root, source)));
-        var built = ServiceDefinition.All.All(service => File.Exists(ServiceProcesses.BuiltProgram(service)));
+        var built = ServiceDefinition.All.All(service => File.Exists(ServicePrograms.BuiltProgram(service)));
         if (built && instance.Load<string>(StampFile) == stamp)
         {
             return;

@@ -21,7 +21,7 @@ internal static class FraudReplay
     public static async Task<IReadOnlyList<string>> RunAsync(
         IEnumerable<string> lines, FileInfo? model, CancellationToken cancellation)
     {
-        var program = ServiceProcesses.BuiltProgram(ServiceDefinition.All.Single(known => known.Name == Service));
+        var program = ServicePrograms.BuiltProgram(ServiceDefinition.All.Single(known => known.Name == Service));
         using var process = Process.Start(new ProcessStartInfo("dotnet", [program, "replay", model?.FullName ?? ""])
         {
             RedirectStandardInput = true,

@@ -1,0 +1,36 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Text.Json.Nodes;
+using Ecom.Cli.Infrastructure;
+
+namespace Ecom.Cli.Commands;
+
+/// <summary>Sends a planner's sheet to forecasting as it is.</summary>
+internal static class PlanSheet
+{
+    /// <returns>What was taken, and the lines that are wrong.</returns>
+    /// <exception cref="SetupException">The service refuses the sheet or does not answer.</exception>
+    public static async Task<JsonNode> SendAsync(
+        HttpClient http, Uri address, FileInfo file, string? charset, CancellationToken cancellation)
+    {
+        // Plans are put in place of older ones; what was seen elsewhere is added.
+        var method = address.AbsolutePath.EndsWith("market-prices", StringComparison.Ordinal)
+            ? HttpMethod.Post
+            : HttpMethod.Put;
+        using var request = new HttpRequestMessage(method, address) { Content = new StreamContent(file.OpenRead()) };
+        request.Content.Headers.ContentType = new MediaTypeHeaderValue("text/csv", charset);
+        try
+        {
+            using var response = await http.SendAsync(request, cancellation);
+            var answer = JsonNode.Parse(await response.Content.ReadAsStringAsync(cancellation))!;
+            return response.StatusCode == HttpStatusCode.OK
+                ? answer
+                : throw new SetupException($"{file.Name}: {answer["detail"] ?? answer["title"]}");
+        }
+        catch (HttpRequestException failure)
+        {
+            throw new SetupException(
+                $"{address} does not answer ({failure.Message}). See ./ecom status and ./ecom logs.", failure);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Ecom.Cli.Infrastructure;
+
+namespace Ecom.Cli.Commands;
+
+/// <summary>The options of <c>./ecom shop</c> that change the shop's settings.</summary>
+internal static class StatedSettings
+{
+    public static (Option<string?> Option, string Field, string Label)[] Texts { get; } =
+    [
+        (Text("--name", "Name of the shop."), "name", "name"),
+        (Text("--country", "Main country of the shop, such as DE: its public holidays count in forecasts."),
+            "country", "country"),
+        (Text("--time-zone", "Time zone of its days, such as Europe/Berlin. Default UTC."), "timeZone", "time zone"),
+        (Text("--currency", "Currency that all amounts are converted to, such as EUR. Default GBP; only an empty shop "
+            + "changes it."), "baseCurrency", "base currency"),
+    ];
+
+    public static Option<string[]> Languages { get; } = new("--language")
+    {
+        Description = "Languages of its pages, the main one first, such as de or de-AT.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
+    public static Option<string[]> Rates { get; } = new("--rate")
+    {
+        Description = "Value of one unit of another currency in the base currency: USD=0.79, or from a day on "
+            + "USD=0.81@2027-01-01. USD=none deletes its rates.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
+    public static Option<string[]> Events { get; } = new("--event")
+    {
+        Description = "Custom events that features and fraud rules count, such as \"Newsletter Signed Up\". Feature "
+            + "store and fraud start again for it, which takes seconds.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
+    /// <summary>Puts what is stated in place of what was; false if nothing is stated.</summary>
+    public static bool Apply(ParseResult parsed, JsonObject shop)
+    {
+        var stated = false;
+        foreach (var (option, field, _) in Texts)
+        {
+            if (parsed.GetValue(option) is { } text)
+            {
+                shop[field] = text;
+                stated = true;
+            }
+        }
+
+        foreach (var (option, field) in new[] { (Languages, "languages"), (Events, "events") })
+        {
+            if (parsed.GetValue(option) is { Length: > 0 } values)
+            {
+                shop[field] = new JsonArray([.. values.Select(value => (JsonNode)value)]);
+                stated = true;
+            }
+        }
+
+        foreach (var rate in parsed.GetValue(Rates) ?? [])
+        {
+            StateRate(shop["rates"]!.AsArray(), rate);
+            stated = true;
+        }
+
+        return stated;
+    }
+
+    private static void StateRate(JsonArray rates, string stated)
+    {
+        var (currency, worth) = stated.Split('=', 2) is [var left, var right]
+            ? (left.ToUpperInvariant(), right)
+            : ("", "");
+        if (worth == "none")
+        {
+            rates.RemoveAll(row => (string?)row!["currency"] == currency);
+            return;
+        }
+
+        var parts = worth.Split('@', 2);
+        var from = DateOnly.MinValue;
+        if (!decimal.TryParse(parts[0], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var rate)
+            || (parts.Length == 2 && !DateOnly.TryParseExact(parts[1], "yyyy-MM-dd", out from)))
+        {
+            throw new SetupException($"--rate {stated} is not a rate. Write USD=0.79 or USD=0.81@2027-01-01.");
+        }
+
+        var day = from.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        rates.RemoveAll(row => (string?)row!["currency"] == currency && (string?)row["from"] == day);
+        rates.Add(new JsonObject { ["currency"] = currency, ["from"] = day, ["rate"] = rate });
+    }
+
+    private static Option<string?> Text(string name, string description) => new(name) { Description = description };
+}
