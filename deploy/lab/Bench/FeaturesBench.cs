@@ -55,44 +55,8 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
         report($"{Customers} customers in one read");
         var all = Enumerable.Range(0, Customers).Select(_history.Customer).ToArray();
         var many = await MeasureAsync(http, ManyRoute, perSecond / 50, duration, _ => Many(all), cancellation);
-        return Result(perSecond, bare, one, payment, many, Interlocked.Read(ref _errors));
+        return FeaturesOutcome.ResultOf(perSecond, bare, one, payment, many, Interlocked.Read(ref _errors));
     }
-
-    private static BenchResult Result(
-        double perSecond, LoadRun bare, Measured one, Measured payment, Measured many, long errors) => new()
-        {
-            Bench = "features",
-            Metrics = new Dictionary<string, double>
-            {
-                ["requestsPerSecond"] = perSecond,
-                ["errors"] = errors,
-                ["features"] = payment.Features,
-                ["p50Ms"] = payment.ServerMs(0.50),
-                ["p99Ms"] = payment.ServerMs(0.99),
-                ["clientP99Ms"] = payment.Load.LatenciesMs.At(0.99),
-                ["customerFeatures"] = one.Features,
-                ["customerP50Ms"] = one.ServerMs(0.50),
-                ["customerP99Ms"] = one.ServerMs(0.99),
-                ["customerClientP99Ms"] = one.Load.LatenciesMs.At(0.99),
-                ["hundredFeatures"] = many.Features,
-                ["hundredP50Ms"] = many.ServerMs(0.50),
-                ["hundredP99Ms"] = many.ServerMs(0.99),
-                ["hundredClientP99Ms"] = many.Load.LatenciesMs.At(0.99),
-            },
-            Yardstick = new Dictionary<string, double> { ["clientP99Ms"] = bare.LatenciesMs.At(0.99) },
-            Ratio = Math.Round(payment.Load.LatenciesMs.At(0.99) / bare.LatenciesMs.At(0.99), 2),
-            Targets = new Dictionary<string, BenchTarget>
-            {
-                ["p99Ms"] = new(5, 1.5, AtLeast: false),
-                ["customerP99Ms"] = new(5, 1.5, AtLeast: false),
-                ["hundredP99Ms"] = new(50, 20, AtLeast: false),
-            },
-            Notes =
-            [
-                "p50Ms, p99Ms: as the service measured them, interpolated in the buckets of its histogram.",
-                .. new[] { one, payment, many }.Select(measured => measured.Load.FellBehind).OfType<string>(),
-            ],
-        };
 
     private static int Pick(long number) => (int)(number * 7 % Customers);
 
@@ -109,7 +73,7 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
             },
         };
 
-    private async Task<Measured> MeasureAsync(
+    private async Task<FeaturesOutcome.Measured> MeasureAsync(
         HttpClient http,
         string route,
         double perSecond,
@@ -123,7 +87,7 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
         var before = await ReadHistogramAsync(http, route, cancellation);
         var load = await new OpenLoop(Lanes).RunAsync(perSecond, duration, AskAsync, cancellation);
         var after = await ReadHistogramAsync(http, route, cancellation);
-        return new Measured(load, after.Since(before), features);
+        return new FeaturesOutcome.Measured(load, after.Since(before), features);
 
         async Task<int> AskAsync(int lane, long number, CancellationToken stopped)
         {
@@ -148,11 +112,5 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
         await Task.Delay(_cache, cancellation);
         var text = await http.GetStringAsync(client.Address("feature-store", "/metrics"), cancellation);
         return DurationHistogram.Parse(text, route);
-    }
-
-    private sealed record Measured(LoadRun Load, DurationHistogram Server, int Features)
-    {
-        public double ServerMs(double share) =>
-            Math.Round(Server.Quantile(share) * 1000, 2, MidpointRounding.AwayFromZero);
     }
 }

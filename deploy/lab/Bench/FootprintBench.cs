@@ -44,14 +44,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
             Metrics = metrics,
             Yardstick = new Dictionary<string, double> { ["thisCommandResidentMiB"] = Math.Round(own.Resident) },
             Ratio = Math.Round(metrics["residentMiB"] / services.Count / own.Resident, 2),
-            Processes = memory.OrderByDescending(pair => pair.Value.Sum(read => read.Proportional)).ToDictionary(
-                pair => pair.Key,
-                pair => (IReadOnlyDictionary<string, double>)new Dictionary<string, double>
-                {
-                    ["residentMiB"] = Math.Round(pair.Value.Sum(read => read.Resident)),
-                    ["proportionalMiB"] = Math.Round(pair.Value.Sum(read => read.Proportional)),
-                    ["privateMiB"] = Math.Round(pair.Value.Sum(read => read.Private)),
-                }),
+            Processes = ByProcess(memory),
             Targets = new Dictionary<string, BenchTarget>
             {
                 ["residentMiB"] = new(1.5 * 1024, 1024, AtLeast: false),
@@ -60,6 +53,17 @@ internal sealed class FootprintBench(InstanceDirectory instance)
             Notes = ["Resident counts pages that processes share in each of them; proportional divides them."],
         };
     }
+
+    private static Dictionary<string, IReadOnlyDictionary<string, double>> ByProcess(
+        Dictionary<string, Memory[]> memory) =>
+        memory.OrderByDescending(pair => pair.Value.Sum(read => read.Proportional)).ToDictionary(
+            pair => pair.Key,
+            pair => (IReadOnlyDictionary<string, double>)new Dictionary<string, double>
+            {
+                ["residentMiB"] = Math.Round(pair.Value.Sum(read => read.Resident)),
+                ["proportionalMiB"] = Math.Round(pair.Value.Sum(read => read.Proportional)),
+                ["privateMiB"] = Math.Round(pair.Value.Sum(read => read.Private)),
+            });
 
     private async Task<double> RestartAsync(Action<string> report, CancellationToken cancellation)
     {

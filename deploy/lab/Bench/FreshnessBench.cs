@@ -50,8 +50,11 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
             cancellation);
         var sent = noise is null ? null : await noise;
         await new Backlog(client).DrainAsync(report, cancellation);
+        return ResultOf(bare, probed, sent, background, probes);
+    }
 
-        return new BenchResult
+    private BenchResult ResultOf(
+        LoadRun bare, LoadRun probed, LoadRun? sent, EventSender background, EventSender probes) => new()
         {
             Bench = "freshness",
             Metrics = new Dictionary<string, double>
@@ -73,7 +76,6 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
             },
             Notes = [.. new[] { probed.FellBehind, sent?.FellBehind }.OfType<string>()],
         };
-    }
 
     private async Task ProbeAsync(
         EventSender sender, HttpClient reader, long number, CancellationToken cancellation)

@@ -30,30 +30,7 @@ internal sealed class ProfilesBench(SystemClient client)
         await new OpenLoop(Lanes).RunAsync(perSecond, _warmUp, AskAsync, cancellation);
         _errors = 0;
         var load = await new OpenLoop(Lanes).RunAsync(perSecond, duration, AskAsync, cancellation);
-        return new BenchResult
-        {
-            Bench = "profiles",
-            Metrics = new Dictionary<string, double>
-            {
-                ["requestsPerSecond"] = perSecond,
-                ["customers"] = customers.Count,
-                ["errors"] = Interlocked.Read(ref _errors),
-                ["p50Ms"] = load.LatenciesMs.At(0.50),
-                ["p99Ms"] = load.LatenciesMs.At(0.99),
-            },
-            Yardstick = new Dictionary<string, double>
-            {
-                ["p50Ms"] = bare.LatenciesMs.At(0.50),
-                ["p99Ms"] = bare.LatenciesMs.At(0.99),
-            },
-            Ratio = Math.Round(load.LatenciesMs.At(0.99) / bare.LatenciesMs.At(0.99), 2),
-            Targets = new Dictionary<string, BenchTarget>
-            {
-                ["p99Ms"] = new(10, 5, AtLeast: false),
-                ["errors"] = new(0, 0, AtLeast: false),
-            },
-            Notes = load.FellBehind is { } behind ? [behind] : [],
-        };
+        return ResultOf(perSecond, customers.Count, bare, load);
 
         async Task AskAsync(int lane, long number, CancellationToken stopped)
         {
@@ -65,6 +42,31 @@ internal sealed class ProfilesBench(SystemClient client)
             }
         }
     }
+
+    private BenchResult ResultOf(double perSecond, int customers, LoadRun bare, LoadRun load) => new()
+    {
+        Bench = "profiles",
+        Metrics = new Dictionary<string, double>
+        {
+            ["requestsPerSecond"] = perSecond,
+            ["customers"] = customers,
+            ["errors"] = Interlocked.Read(ref _errors),
+            ["p50Ms"] = load.LatenciesMs.At(0.50),
+            ["p99Ms"] = load.LatenciesMs.At(0.99),
+        },
+        Yardstick = new Dictionary<string, double>
+        {
+            ["p50Ms"] = bare.LatenciesMs.At(0.50),
+            ["p99Ms"] = bare.LatenciesMs.At(0.99),
+        },
+        Ratio = Math.Round(load.LatenciesMs.At(0.99) / bare.LatenciesMs.At(0.99), 2),
+        Targets = new Dictionary<string, BenchTarget>
+        {
+            ["p99Ms"] = new(10, 5, AtLeast: false),
+            ["errors"] = new(0, 0, AtLeast: false),
+        },
+        Notes = load.FellBehind is { } behind ? [behind] : [],
+    };
 
     // The addresses of their profiles.
     private async Task<IReadOnlyList<Uri>> PredictedAsync(CancellationToken cancellation)

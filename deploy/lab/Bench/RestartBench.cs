@@ -57,36 +57,38 @@ internal sealed class RestartBench(
 
         report("comparing answers with the event log");
         var verified = await new Verification(instance, clock).RunAsync(Asked, _ => { }, cancellation);
-        return new BenchResult
-        {
-            Bench = "restart",
-            Metrics = new Dictionary<string, double>
-            {
-                ["events"] = verified.Events,
-                ["readySeconds"] = Median(all, round => round.Ready),
-                ["wholeSeconds"] = Median(all, round => round.Whole),
-                ["redisWholeSeconds"] = Median(all, round => round.RedisWhole),
-                ["compared"] = verified.Compared,
-                ["off"] = verified.Differences.Count,
-            },
-            Yardstick = new Dictionary<string, double>
-            {
-                ["requestsPerSecond"] = Math.Round(bare.Sent / bare.Seconds),
-            },
-            Ratio = 0,
-            Targets = new Dictionary<string, BenchTarget>
-            {
-                ["wholeSeconds"] = new(5, 2, AtLeast: false),
-                ["redisWholeSeconds"] = new(5, 2, AtLeast: false),
-                ["off"] = new(0, 0, AtLeast: false),
-            },
-            Notes =
-            [
-                "readySeconds: from starting until every service is ready; wholeSeconds: from then until no answer "
-                    + "is degraded; redisWholeSeconds: the same from killing Redis, with 500 events/s.",
-            ],
-        };
+        return ResultOf(bare, all, verified);
     }
+
+    private static BenchResult ResultOf(LoadRun bare, List<Round> all, VerificationResult verified) => new()
+    {
+        Bench = "restart",
+        Metrics = new Dictionary<string, double>
+        {
+            ["events"] = verified.Events,
+            ["readySeconds"] = Median(all, round => round.Ready),
+            ["wholeSeconds"] = Median(all, round => round.Whole),
+            ["redisWholeSeconds"] = Median(all, round => round.RedisWhole),
+            ["compared"] = verified.Compared,
+            ["off"] = verified.Differences.Count,
+        },
+        Yardstick = new Dictionary<string, double>
+        {
+            ["requestsPerSecond"] = Math.Round(bare.Sent / bare.Seconds),
+        },
+        Ratio = 0,
+        Targets = new Dictionary<string, BenchTarget>
+        {
+            ["wholeSeconds"] = new(5, 2, AtLeast: false),
+            ["redisWholeSeconds"] = new(5, 2, AtLeast: false),
+            ["off"] = new(0, 0, AtLeast: false),
+        },
+        Notes =
+        [
+            "readySeconds: from starting until every service is ready; wholeSeconds: from then until no answer "
+                + "is degraded; redisWholeSeconds: the same from killing Redis, with 500 events/s.",
+        ],
+    };
 
     private async Task<Round> RestartAsync(Wholeness whole, CancellationToken cancellation)
     {

@@ -19,9 +19,7 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
         var bare = await BareEndpoint.MeasureAsync(
             client.Address("ingestion"), perSecond: 0, ShopSender.RequestsInFlight, cancellation);
         report("simulating a new shop");
-        var now = TimeProvider.System.GetUtcNow();
-        var shop = ShopSimulator.Generate(
-            new ShopOptions { Seed = RandomNumberGenerator.GetInt32(int.MaxValue), Customers = customers }, now);
+        var shop = NewShop(customers);
         var events = shop.Events.Select(one => new PreparedEvent(one.Json, Lines: 0)).ToArray();
         var sender = new ShopSender(IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System));
         await sender.SendProductsAsync(shop.Catalogue, cancellation);
@@ -51,12 +49,7 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
             },
             Yardstick = new Dictionary<string, double> { ["requestsPerSecond"] = Math.Round(bareRate) },
             Ratio = Math.Round(events.Length / processed / bareRate, 3),
-            Processes = spent.ToDictionary(
-                process => process.Key,
-                process => (IReadOnlyDictionary<string, double>)new Dictionary<string, double>
-                {
-                    ["cpuMicrosecondsPerEvent"] = Math.Round(process.Value * 1e6 / events.Length, 1),
-                }),
+            Processes = ByProcess(spent, events.Length),
             Targets = new Dictionary<string, BenchTarget>
             {
                 ["eventsPerSecond"] = new(4_000, 8_000, AtLeast: true),
@@ -64,4 +57,20 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
             },
         };
     }
+
+    private static ShopHistory NewShop(int customers)
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        return ShopSimulator.Generate(
+            new ShopOptions { Seed = RandomNumberGenerator.GetInt32(int.MaxValue), Customers = customers }, now);
+    }
+
+    private static Dictionary<string, IReadOnlyDictionary<string, double>> ByProcess(
+        IReadOnlyDictionary<string, double> spent, int events) =>
+        spent.ToDictionary(
+            process => process.Key,
+            process => (IReadOnlyDictionary<string, double>)new Dictionary<string, double>
+            {
+                ["cpuMicrosecondsPerEvent"] = Math.Round(process.Value * 1e6 / events, 1),
+            });
 }

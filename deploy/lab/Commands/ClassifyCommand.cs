@@ -13,58 +13,77 @@ internal static class ClassifyCommand
 {
     private const string Folds = "mod";
 
+    private static readonly Option<FileInfo> _data = new("--data")
+    {
+        Description = "A table with a header, one row per case (may be gzipped).",
+        Required = true,
+    };
+
+    private static readonly Option<string> _label = new("--label")
+    {
+        Description = "Column that is to be learnt.",
+        Required = true,
+    };
+
+    private static readonly Option<string?> _positive = new("--positive")
+    {
+        Description = "Its value that counts as yes; needed unless that is clear, as of TRUE and FALSE.",
+    };
+
+    private static readonly Option<string?> _drop = new("--drop") { Description = "Columns to leave out: NAME,NAME." };
+
+    private static readonly Option<string> _folds = new("--folds")
+    {
+        Description = "modN: row number mod N, from 0, is the fold of a row; N is 2 to 20.",
+        DefaultValueFactory = _ => "mod5",
+    };
+
+    private static readonly Option<int> _threads = new("--threads")
+    {
+        Description = "Threads, 1 to 1,024; they never change a model.",
+        DefaultValueFactory = _ => Environment.ProcessorCount,
+    };
+
+    private static readonly Option<int> _seed = new("--seed")
+    {
+        Description = "Seed of the samples.",
+        DefaultValueFactory = _ => 1,
+    };
+
+    private static readonly Option<FileInfo?> _json = new("--json")
+    {
+        Description = "Also write the result to this file.",
+    };
+
     public static Command Create()
     {
-        var data = new Option<FileInfo>("--data")
-        {
-            Description = "A table with a header, one row per case (may be gzipped).",
-            Required = true,
-        };
-        var label = new Option<string>("--label") { Description = "Column that is to be learnt.", Required = true };
-        var positive = new Option<string?>("--positive")
-        {
-            Description = "Its value that counts as yes; needed unless that is clear, as of TRUE and FALSE.",
-        };
-        var drop = new Option<string?>("--drop") { Description = "Columns to leave out: NAME,NAME." };
-        var folds = new Option<string>("--folds")
-        {
-            Description = "modN: row number mod N, from 0, is the fold of a row; N is 2 to 20.",
-            DefaultValueFactory = _ => "mod5",
-        };
-        var threads = new Option<int>("--threads")
-        {
-            Description = "Threads, 1 to 1,024; they never change a model.",
-            DefaultValueFactory = _ => Environment.ProcessorCount,
-        };
-        var seed = new Option<int>("--seed") { Description = "Seed of the samples.", DefaultValueFactory = _ => 1 };
-        var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
         var command = new Command("classify", "Learns a column of a table from the others and judges it on folds.")
         {
-            data, label, positive, drop, folds, threads, seed, json,
+            _data, _label, _positive, _drop, _folds, _threads, _seed, _json,
         };
-        command.SetAction((parsed, cancellation) => Task.Run(
-            () =>
-            {
-                var file = parsed.GetRequiredValue(data);
-                var (threadCount, foldCount) = (ThreadsOf(parsed.GetValue(threads)), FoldsOf(parsed.GetValue(folds)!));
-                var table = LabelledFile.Read(file, new LabelChoice(
-                    parsed.GetRequiredValue(label),
-                    parsed.GetValue(positive),
-                    (parsed.GetValue(drop) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries)));
-                var result = new ClassifyEvaluation(
-                    file.Name, table, foldCount, threadCount, parsed.GetValue(seed),
-                    text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]")).Run(cancellation);
-                EvaluationReport.Print(result);
-                if (parsed.GetValue(json) is { } target)
-                {
-                    EvaluationReport.Write(
-                        target, "classify", result, threadCount, parsed.GetValue(seed), Yardstick.MeasureGigaflops(1));
-                }
-
-                return 0;
-            },
-            cancellation));
+        command.SetAction((parsed, cancellation) => Task.Run(() => Run(parsed, cancellation), cancellation));
         return command;
+    }
+
+    private static int Run(ParseResult parsed, CancellationToken cancellation)
+    {
+        var file = parsed.GetRequiredValue(_data);
+        var (threadCount, foldCount) = (ThreadsOf(parsed.GetValue(_threads)), FoldsOf(parsed.GetValue(_folds)!));
+        var table = LabelledFile.Read(file, new LabelChoice(
+            parsed.GetRequiredValue(_label),
+            parsed.GetValue(_positive),
+            (parsed.GetValue(_drop) ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries)));
+        var result = new ClassifyEvaluation(
+            file.Name, table, foldCount, threadCount, parsed.GetValue(_seed),
+            text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]")).Run(cancellation);
+        EvaluationReport.Print(result);
+        if (parsed.GetValue(_json) is { } target)
+        {
+            EvaluationReport.Write(
+                target, "classify", result, threadCount, parsed.GetValue(_seed), Yardstick.MeasureGigaflops(1));
+        }
+
+        return 0;
     }
 
     public static int ThreadsOf(int threads) =>

@@ -10,64 +10,86 @@ namespace Ecom.Lab.Commands;
 /// <summary><c>./ecom evaluate forecast</c></summary>
 internal static class ForecastCommand
 {
+    private static readonly Option<FileInfo?> _sales = File(
+        "--sales", "Sales of a shop, in the format of Online Retail (may be gzipped); without any "
+        + "file the shop that the demo simulates.");
+
+    private static readonly Option<DateOnly?> _until = new("--until")
+    {
+        Description = "Last day of the shop that counts; default the last one there is.",
+    };
+
+    private static readonly Option<int> _origins = Number(
+        "--origins", 8, "Days to forecast a shop from, two weeks apart, the latest ones.");
+
+    private static readonly Option<FileInfo?> _train = File(
+        "--train", "Instead of a shop: series, a header and lines 'unique_id,t,y'.");
+
+    private static readonly Option<FileInfo?> _test = File("--test", "With --train: what came next.");
+
+    private static readonly Option<FileInfo?> _info = File(
+        "--info", "With --train: lines 'unique_id,…,freq' with the periods of a season.");
+
+    private static readonly Option<FileInfo?> _series = File(
+        "--series", "Series in one file, whose last --horizon periods are held out. Series that are "
+        + "mostly zero are judged by their quantiles.");
+
+    private static readonly Option<int> _horizon = Number("--horizon", 12, "With --series: periods to hold out.");
+
+    private static readonly Option<int> _season = Number(
+        "--season", 1, "Periods of a season, where --info does not tell; 1 is none.");
+
+    private static readonly Option<int> _threads = Number(
+        "--threads", Environment.ProcessorCount, "Threads; they never change a forecast.");
+
+    private static readonly Option<int> _seed = new("--seed")
+    {
+        Description = "Seed of the simulated shop.",
+        DefaultValueFactory = _ => 1,
+    };
+
+    private static readonly Option<FileInfo?> _json = new("--json")
+    {
+        Description = "Also write the result to this file.",
+    };
+
     public static Command Create()
     {
-        var sales = File("--sales", "Sales of a shop, in the format of Online Retail (may be gzipped); without any "
-            + "file the shop that the demo simulates.");
-        var until = new Option<DateOnly?>("--until")
-        {
-            Description = "Last day of the shop that counts; default the last one there is.",
-        };
-        var origins = Number("--origins", 8, "Days to forecast a shop from, two weeks apart, the latest ones.");
-        var train = File("--train", "Instead of a shop: series, a header and lines 'unique_id,t,y'.");
-        var test = File("--test", "With --train: what came next.");
-        var info = File("--info", "With --train: lines 'unique_id,…,freq' with the periods of a season.");
-        var series = File("--series", "Series in one file, whose last --horizon periods are held out. Series that are "
-            + "mostly zero are judged by their quantiles.");
-        var horizon = Number("--horizon", 12, "With --series: periods to hold out.");
-        var season = Number("--season", 1, "Periods of a season, where --info does not tell; 1 is none.");
-        var threads = Number("--threads", Environment.ProcessorCount, "Threads; they never change a forecast.");
-        var seed = new Option<int>("--seed")
-        {
-            Description = "Seed of the simulated shop.",
-            DefaultValueFactory = _ => 1,
-        };
-        var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
         var command = new Command("forecast", "Forecasts the past as the service does, and compares it with sales.")
         {
-            sales, until, origins, train, test, info, series, horizon, season, threads, seed, json,
+            _sales, _until, _origins, _train, _test, _info, _series, _horizon, _season, _threads, _seed, _json,
         };
-        command.SetAction((parsed, cancellation) => Task.Run(
-            () =>
-            {
-                var held = Held(
-                    parsed.GetValue(train),
-                    parsed.GetValue(test),
-                    parsed.GetValue(info),
-                    parsed.GetValue(series),
-                    parsed.GetValue(horizon),
-                    parsed.GetValue(season));
-                var lanes = parsed.GetValue(threads);
-                var result = held is var (name, all)
-                    ? SlowEvaluation.Suits(all)
-                        ? new SlowEvaluation(name, all).Run()
-                        : new SeriesEvaluation(name, all, lanes, cancellation).Run()
-                    : new DemandEvaluation(
-                        Shop(parsed.GetValue(sales), parsed.GetValue(until), parsed.GetValue(seed)),
-                        parsed.GetValue(origins),
-                        lanes,
-                        cancellation).Run();
-                EvaluationReport.Print(result);
-                if (parsed.GetValue(json) is { } file)
-                {
-                    EvaluationReport.Write(
-                        file, "forecast", result, lanes, parsed.GetValue(seed), Yardstick.MeasureGigaflops(1));
-                }
-
-                return 0;
-            },
-            cancellation));
+        command.SetAction((parsed, cancellation) => Task.Run(() => Run(parsed, cancellation), cancellation));
         return command;
+    }
+
+    private static int Run(ParseResult parsed, CancellationToken cancellation)
+    {
+        var held = Held(
+            parsed.GetValue(_train),
+            parsed.GetValue(_test),
+            parsed.GetValue(_info),
+            parsed.GetValue(_series),
+            parsed.GetValue(_horizon),
+            parsed.GetValue(_season));
+        var lanes = parsed.GetValue(_threads);
+        var result = held is var (name, all)
+            ? SlowEvaluation.Suits(all)
+                ? new SlowEvaluation(name, all).Run()
+                : new SeriesEvaluation(name, all, lanes, cancellation).Run()
+            : new DemandEvaluation(
+                Shop(parsed.GetValue(_sales), parsed.GetValue(_until), parsed.GetValue(_seed)),
+                parsed.GetValue(_origins),
+                lanes,
+                cancellation).Run();
+        EvaluationReport.Print(result);
+        if (parsed.GetValue(_json) is { } file)
+        {
+            EvaluationReport.Write(
+                file, "forecast", result, lanes, parsed.GetValue(_seed), Yardstick.MeasureGigaflops(1));
+        }
+
+        return 0;
     }
 
     private static (string Name, IReadOnlyList<HeldOutSeries> Series)? Held(

@@ -14,69 +14,78 @@ internal static class PropensityCommand
     // Days of the simulated shop for each one that is predicted: five to learn from.
     private const int HistoryPerDay = 6;
 
+    private static readonly Option<FileInfo?> _log = new("--log")
+    {
+        Description = "Orders in the form of Online Retail (may be gzipped); without it the shop that the demo "
+            + "simulates, with its visits.",
+    };
+
+    private static readonly Option<int> _days = new("--days")
+    {
+        Description = "Days that are predicted, 1 to 366.",
+        DefaultValueFactory = _ => 90,
+    };
+
+    private static readonly Option<DateOnly?> _cut = new("--cut")
+    {
+        Description = "First day that the model does not know; by default so many days before the last one.",
+    };
+
+    private static readonly Option<int> _threads = new("--threads")
+    {
+        Description = "Threads, 1 to 1,024; they never change a model.",
+        DefaultValueFactory = _ => Environment.ProcessorCount,
+    };
+
+    private static readonly Option<int> _seed = new("--seed")
+    {
+        Description = "Seed of the samples, and of the simulated shop.",
+        DefaultValueFactory = _ => 1,
+    };
+
+    private static readonly Option<FileInfo?> _json = new("--json")
+    {
+        Description = "Also write the result to this file.",
+    };
+
     public static Command Create()
     {
-        var log = new Option<FileInfo?>("--log")
-        {
-            Description = "Orders in the form of Online Retail (may be gzipped); without it the shop that the demo "
-                + "simulates, with its visits.",
-        };
-        var days = new Option<int>("--days")
-        {
-            Description = "Days that are predicted, 1 to 366.",
-            DefaultValueFactory = _ => 90,
-        };
-        var cut = new Option<DateOnly?>("--cut")
-        {
-            Description = "First day that the model does not know; by default so many days before the last one.",
-        };
-        var threads = new Option<int>("--threads")
-        {
-            Description = "Threads, 1 to 1,024; they never change a model.",
-            DefaultValueFactory = _ => Environment.ProcessorCount,
-        };
-        var seed = new Option<int>("--seed")
-        {
-            Description = "Seed of the samples, and of the simulated shop.",
-            DefaultValueFactory = _ => 1,
-        };
-        var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
         var command = new Command("propensity", "Learns who will buy and what they will spend, and compares it with "
             + "what came.")
         {
-            log, days, cut, threads, seed, json,
+            _log, _days, _cut, _threads, _seed, _json,
         };
-        command.SetAction((parsed, cancellation) => Task.Run(
-            () =>
-            {
-                var file = parsed.GetValue(log);
-                var recipe = new CustomerRecipe
-                {
-                    Days = parsed.GetValue(days) is >= 1 and <= 366 and var ahead
-                        ? ahead : throw new SetupException("--days must be 1 to 366."),
-                    Threads = ClassifyCommand.ThreadsOf(parsed.GetValue(threads)),
-                    Seed = parsed.GetValue(seed),
-                };
-                var result = new PropensityEvaluation(
-                    recipe, text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]"))
-                    .Run(
-                        file is not null ? CustomerPasts.OfRetail(file)
-                            : CustomerPasts.OfSimulation(
-                                recipe.Seed,
-                                HistoryPerDay * recipe.Days,
-                                TimeProvider.System.GetUtcNow().UtcDateTime.Date),
-                        parsed.GetValue(cut),
-                        cancellation);
-                EvaluationReport.Print(result);
-                if (parsed.GetValue(json) is { } target)
-                {
-                    EvaluationReport.Write(
-                        target, "propensity", result, recipe.Threads, recipe.Seed, Yardstick.MeasureGigaflops(1));
-                }
-
-                return 0;
-            },
-            cancellation));
+        command.SetAction((parsed, cancellation) => Task.Run(() => Run(parsed, cancellation), cancellation));
         return command;
+    }
+
+    private static int Run(ParseResult parsed, CancellationToken cancellation)
+    {
+        var file = parsed.GetValue(_log);
+        var recipe = new CustomerRecipe
+        {
+            Days = parsed.GetValue(_days) is >= 1 and <= 366 and var ahead
+                ? ahead : throw new SetupException("--days must be 1 to 366."),
+            Threads = ClassifyCommand.ThreadsOf(parsed.GetValue(_threads)),
+            Seed = parsed.GetValue(_seed),
+        };
+        var result = new PropensityEvaluation(
+            recipe, text => AnsiConsole.MarkupLineInterpolated($"[grey]{text}[/]"))
+            .Run(
+                file is not null ? CustomerPasts.OfRetail(file)
+                    : CustomerPasts.OfSimulation(
+                        recipe.Seed,
+                        HistoryPerDay * recipe.Days,
+                        TimeProvider.System.GetUtcNow().UtcDateTime.Date),
+                parsed.GetValue(_cut),
+                cancellation);
+        EvaluationReport.Print(result);
+        if (parsed.GetValue(_json) is { } target)
+        {
+            EvaluationReport.Write(
+                target, "propensity", result, recipe.Threads, recipe.Seed, Yardstick.MeasureGigaflops(1));
+        }
+
+        return 0;
     }
 }

@@ -1,4 +1,3 @@
-using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Numerics;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Algorithms.Recommendation.Tuning;
@@ -17,9 +16,6 @@ internal sealed class RankingRun(
 
     /// <summary>Name of the row of the default model with lists re-ranked for diversity.</summary>
     public const string Diverse = "blend, diverse";
-
-    private const int Short = 10;
-    private const int Long = 20;
 
     /// <summary>Baselines, every tuned method, the blend, which is the default, and its diverse lists.</summary>
     public IReadOnlyList<EvaluatedModel> Run()
@@ -57,7 +53,7 @@ internal sealed class RankingRun(
         var blend = tuned.Fit(data.All, options.Threads, options.Seed, cancellation);
         var fitted = (meter.WallSeconds, meter.CpuSeconds);
         var plain = Measure(Default, fitted, (users, excluded) => Ranking.All(
-            blend, data.All.Histories, users, excluded, Long, options.Threads, cancellation));
+            blend, data.All.Histories, users, excluded, RankingScores.Long, options.Threads, cancellation));
         rows.Add(plain);
         rows.Add(Against(plain, MeasureDiverse(blend, fitted)));
         return rows;
@@ -87,7 +83,7 @@ internal sealed class RankingRun(
             excluded,
             popular,
             Diversity.DefaultStrength,
-            Long,
+            RankingScores.Long,
             options.Threads,
             cancellation));
     }
@@ -117,7 +113,7 @@ internal sealed class RankingRun(
         var meter = new Meter();
         var model = fit();
         return Measure(name, (meter.WallSeconds, meter.CpuSeconds), (users, excluded) => Ranking.All(
-            model, data.All.Histories, users, excluded, Long, options.Threads, cancellation)) with
+            model, data.All.Histories, users, excluded, RankingScores.Long, options.Threads, cancellation)) with
         {
             Parameters = parameters,
         };
@@ -127,36 +123,9 @@ internal sealed class RankingRun(
         string name, (double Wall, double Cpu) fitted, Func<int[], Interactions, int[][]> rank)
     {
         var meter = new Meter();
-        var metrics = Metrics(rank, meter);
+        var metrics = RankingScores.Of(data, rank, meter);
         report($"{name}: " + string.Join(", ", metrics.Select(metric => $"{metric.Key} {metric.Value:F4}")));
         return new EvaluatedModel(name, metrics, fitted.Wall, fitted.Cpu, meter.WallSeconds);
-    }
-
-    private Dictionary<string, double> Metrics(Func<int[], Interactions, int[][]> rank, Meter meter)
-    {
-        var users = Enumerable.Range(0, data.Test.UserCount)
-            .Where(user => data.Test.ItemsOf(user).Length > 0).ToArray();
-        var lists = rank(users, data.ExcludedInTest ?? data.All.Matrix);
-        var seconds = meter.WallSeconds;
-        var (ndcg10, hits10, recall20, ndcg20) = (0.0, 0.0, 0.0, 0.0);
-        for (var at = 0; at < users.Length; at++)
-        {
-            var relevant = new HashSet<int>([.. data.Test.ItemsOf(users[at])]);
-            ndcg10 += RankingMetrics.Ndcg(lists[at], relevant, Short);
-            hits10 += RankingMetrics.HitRate(lists[at], relevant, Short);
-            recall20 += RankingMetrics.Recall(lists[at], relevant, Long);
-            ndcg20 += RankingMetrics.Ndcg(lists[at], relevant, Long);
-        }
-
-        return new Dictionary<string, double>
-        {
-            ["ndcg@10"] = ndcg10 / users.Length,
-            ["hr@10"] = hits10 / users.Length,
-            ["recall@20"] = recall20 / users.Length,
-            ["ndcg@20"] = ndcg20 / users.Length,
-            ["coverage@20"] = lists.SelectMany(list => list).Distinct().Count() / (double)data.Test.ItemCount,
-            ["usersPerSecond"] = users.Length / seconds,
-        };
     }
 
     private sealed class Reported(Action<string> report) : IProgress<string>

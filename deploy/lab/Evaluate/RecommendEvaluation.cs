@@ -63,7 +63,7 @@ internal static class RecommendEvaluation
                 Use = "served as a part of the blend",
             },
             { Behaviours: { } behaviours, Test: { } test } => Behaved(
-                test, BehaviourData.Read(behaviours, files.Valid, test)),
+                test, BehaviourData.Read(behaviours, files.Valid, test), options, report, cancellation),
             { Sequences: { } sequences } => Ranked(sequences, RankingData.OfSequences(sequences)),
             { Train: { } train, Test: { } test } => Ranked(
                 train, RankingData.OfSplit(train, files.Valid, test, options.Seed)),
@@ -73,8 +73,11 @@ internal static class RecommendEvaluation
 
         EvaluationResult Ranked(string path, RankingData data) => new(
             NameOf(path), RankingRun.Default, new RankingRun(data, options, report, cancellation).Run());
+    }
 
-        EvaluationResult Behaved(string path, BehaviourData data) => new(
+    private static EvaluationResult Behaved(
+        string path, BehaviourData data, TuningOptions options, Action<string> report, CancellationToken cancellation)
+        => new(
             NameOf(path),
             RankingRun.Default,
             [
@@ -82,7 +85,6 @@ internal static class RecommendEvaluation
                     .Select(row => row with { Model = "buys only: " + row.Model }),
                 .. new RankingRun(data.AllKinds, options, report, cancellation).Run(),
             ]);
-    }
 
     private static string NameOf(string path) =>
         Path.GetFileName(Path.GetDirectoryName(Path.GetFullPath(path))) ?? path;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 using Ecom.Cli.Demo;
 
 namespace Ecom.Lab.Bench.Faults;
@@ -102,7 +101,7 @@ internal sealed class EventSender : IDisposable
     {
         try
         {
-            using var content = new ByteArrayContent(Body(batch));
+            using var content = new ByteArrayContent(BatchJson.Body(batch));
             content.Headers.ContentType = _json;
             using var answer = await _http.PostAsync(_address, content, cancellation);
             if (!answer.IsSuccessStatusCode)
@@ -110,7 +109,7 @@ internal sealed class EventSender : IDisposable
                 return false;
             }
 
-            var results = (await answer.Content.ReadFromJsonAsync<Answer>(cancellation))?.Results ?? [];
+            var results = await BatchJson.ReadResultsAsync(answer, cancellation);
             if (results.Count != batch.Count)
             {
                 return false;
@@ -127,31 +126,5 @@ internal sealed class EventSender : IDisposable
         {
             return false;
         }
-    }
-
-    private static byte[] Body(IReadOnlyList<PlannedEvent> batch)
-    {
-        using var stream = new MemoryStream();
-        stream.Write("{\"batch\":["u8);
-        foreach (var (index, planned) in batch.Index())
-        {
-            stream.Write(index == 0 ? ""u8 : ","u8);
-            stream.Write(planned.Json.Span);
-        }
-
-        stream.Write("]}"u8);
-        return stream.ToArray();
-    }
-
-    private sealed record Answer
-    {
-        public IReadOnlyList<Result> Results { get; init; } = [];
-    }
-
-    private sealed record Result
-    {
-        public required string Status { get; init; }
-
-        public required Guid EventId { get; init; }
     }
 }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
@@ -7,7 +6,6 @@ using Ecom.Algorithms.Numerics;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Lab.Bench.Faults;
-using Npgsql;
 
 namespace Ecom.Lab.Bench.Fraud;
 
@@ -20,7 +18,6 @@ internal sealed class BacktestBench
     private const int Decided = 5_000;
     private const int InFlight = 128;
     private const int Rules = 30;
-    private const int CopiesAtOnce = 50;
     private const string Service = "fraud";
     private static readonly TimeSpan _patience = TimeSpan.FromMinutes(30);
 
@@ -42,7 +39,7 @@ internal sealed class BacktestBench
             await rules.StartAsync(Rules, author, cancellation);
             report($"{Decided:N0} payments are decided");
             await DecideAsync(trial, run, cancellation);
-            var stored = await MultiplyAsync(trial, payments, report, cancellation);
+            var stored = await DecisionCopies.MultiplyAsync(trial, Decided, payments, report, cancellation);
             report($"back-test over {stored:N0} decisions");
             return await MeasureAsync(trial, author, gigaflops, cancellation);
         }
@@ -60,60 +57,6 @@ internal sealed class BacktestBench
             Enumerable.Range(0, Decided),
             new ParallelOptions { MaxDegreeOfParallelism = InFlight, CancellationToken = cancellation },
             async (number, stopped) => await bus.DecideAsync(stream.Past(number, now), stopped));
-    }
-
-    // Each copy is half a day older than the one before. One payment of a hundred was disputed, the others matured.
-    private static async Task<long> MultiplyAsync(
-        TrialSystem trial, int payments, Action<string> report, CancellationToken cancellation)
-    {
-        const string Columns = """
-            select string_agg(column_name, ', ' order by ordinal_position),
-                string_agg(case column_name
-                    when 'payment_id' then 'payment_id || ''-'' || copy'
-                    when 'attempted_at' then 'attempted_at - copy * interval ''12 hours'''
-                    when 'decided_at' then 'decided_at - copy * interval ''12 hours'''
-                    when 'matured' then 'true'
-                    else column_name end, ', ' order by ordinal_position)
-            from information_schema.columns
-            where table_schema = 'fraud' and table_name = 'decisions'
-            """;
-        const string Labels = """
-            insert into fraud.labels (label_id, payment_id, fraud, source, known_at, received_at, counted)
-            select gen_random_uuid(), payment_id, disputed, case when disputed then 'dispute' else 'maturity' end,
-                attempted_at + interval '30 days', attempted_at + interval '30 days', true
-            from (select *, hashtext(payment_id) % 100 = 0 as disputed from fraud.decisions) as decided;
-            """;
-
-        await using var connection = await trial.OpenDatabaseAsync(cancellation);
-        string names, values;
-        await using (var columns = new NpgsqlCommand(Columns, connection))
-        await using (var row = await columns.ExecuteReaderAsync(cancellation))
-        {
-            await row.ReadAsync(cancellation);
-            (names, values) = (row.GetString(0), row.GetString(1));
-        }
-
-        await RunAsync("create table fraud.bench_decided as select * from fraud.decisions");
-        var copies = (payments + Decided - 1) / Decided;
-        for (var first = 1; first < copies; first += CopiesAtOnce)
-        {
-            var last = Math.Min(first + CopiesAtOnce, copies) - 1;
-            await RunAsync(string.Create(
-                CultureInfo.InvariantCulture,
-                $"insert into fraud.decisions ({names}) select {values} "
-                    + $"from fraud.bench_decided cross join generate_series({first}, {last}) as copy"));
-            report($"{(long)(last + 1) * Decided:N0} decisions are stored");
-        }
-
-        await RunAsync(Labels);
-        await RunAsync("vacuum analyze fraud.decisions, fraud.labels");
-        return (long)copies * Decided;
-
-        async Task RunAsync(string sql)
-        {
-            await using var command = new NpgsqlCommand(sql, connection) { CommandTimeout = 0 };
-            await command.ExecuteNonQueryAsync(cancellation);
-        }
     }
 
     private static async Task<BenchResult> MeasureAsync(
@@ -135,6 +78,20 @@ internal sealed class BacktestBench
             new { from = now.AddYears(-20), to = now }))["result"]!;
         var seconds = watch.Elapsed.TotalSeconds;
         var spent = meter.Stop(out var others);
+        return ResultOf(result, seconds, spent, others, gigaflops);
+
+        async Task<JsonNode> PostAsync(string path, object body)
+        {
+            using var answer = await author.PostAsJsonAsync(trial.Client.Address(Service, path), body, cancellation);
+            return answer.IsSuccessStatusCode
+                ? (await answer.Content.ReadFromJsonAsync<JsonNode>(cancellation))!
+                : throw new SetupException($"{path}: {await answer.Content.ReadAsStringAsync(cancellation)}");
+        }
+    }
+
+    private static BenchResult ResultOf(
+        JsonNode result, double seconds, IReadOnlyDictionary<string, double> spent, double others, double gigaflops)
+    {
         var payments = result["payments"]!.GetValue<double>();
         return new BenchResult
         {
@@ -162,13 +119,5 @@ internal sealed class BacktestBench
                 ["transactionsPerSecond"] = new(1_750_000 / 120.0, 1_750_000 / 120.0, AtLeast: true),
             },
         };
-
-        async Task<JsonNode> PostAsync(string path, object body)
-        {
-            using var answer = await author.PostAsJsonAsync(trial.Client.Address(Service, path), body, cancellation);
-            return answer.IsSuccessStatusCode
-                ? (await answer.Content.ReadFromJsonAsync<JsonNode>(cancellation))!
-                : throw new SetupException($"{path}: {await answer.Content.ReadAsStringAsync(cancellation)}");
-        }
     }
 }

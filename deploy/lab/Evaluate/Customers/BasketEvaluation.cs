@@ -1,7 +1,4 @@
-using System.Globalization;
 using Ecom.Algorithms.Association;
-using Ecom.Algorithms.Recommendation;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
@@ -13,20 +10,13 @@ internal sealed class BasketEvaluation(
     string path, DateOnly? cut, Action<string> report, CancellationToken cancellation)
 {
     private const int Places = 20;
-    private const int LongestBasket = 200;
 
     // Share of the baskets that a published pair rule must be in.
     private const double PairSupport = 0.001;
 
-    private static readonly DateOnly _publishedCut = new(2011, 10, 1);
-
-    // Postage, fees, samples and corrections.
-    private static readonly HashSet<string> _noProducts =
-        ["POST", "DOT", "M", "m", "C2", "BANK CHARGES", "AMAZONFEE", "S", "D", "PADS"];
-
     public EvaluationResult Run()
     {
-        var (known, later, index, from) = Read();
+        var (known, later, index, from) = BasketSplit.Read(path, cut);
         report($"{known.Length:N0} baskets of {index.Count:N0} products before {from:yyyy-MM-dd}, {later.Length:N0} "
             + "from then on");
         return new EvaluationResult(Path.GetFileName(path), "service",
@@ -53,7 +43,7 @@ internal sealed class BasketEvaluation(
         [
             .. baskets.SelectMany(basket => basket).CountBy(item => item)
                 .OrderByDescending(pair => pair.Value).ThenBy(pair => pair.Key).Select(pair => pair.Key)
-                .Take(Places + LongestBasket),
+                .Take(Places + BasketSplit.LongestBasket),
         ];
         return basket => best.Except(basket);
     }
@@ -102,54 +92,6 @@ internal sealed class BasketEvaluation(
             seconds);
     }
 
-    private (int[][] Known, HeldBasket[] Later, IdIndex Index, DateOnly From) Read()
-    {
-        var baskets = OnlineRetailFile.Read(path, keepCase: true)
-            .Where(line => RetailSales.IsSale(line) && !_noProducts.Contains(line.StockCode))
-            .GroupBy(line => line.InvoiceNo)
-            .Where(invoice => long.TryParse(invoice.Key, NumberStyles.None, CultureInfo.InvariantCulture, out _))
-            .Select(invoice => (
-                Number: long.Parse(invoice.Key, CultureInfo.InvariantCulture),
-                Day: DateOnly.FromDateTime(invoice.First().InvoiceDate),
-                Codes: invoice.Select(line => line.StockCode).Distinct().Order(StringComparer.Ordinal).ToArray()))
-            .ToArray();
-        var from = cut ?? CutOf([.. baskets.Select(basket => basket.Day).Order()]);
-        var index = new IdIndex();
-        int[][] known =
-        [
-            .. baskets.Where(basket => basket.Day < from).Select(basket => Array.ConvertAll(basket.Codes, index.Add)),
-        ];
-        var products = index.Count;
-        HeldBasket[] later =
-        [
-            .. baskets.Where(basket => basket.Day >= from && basket.Codes.Length is >= 2 and <= LongestBasket)
-                .Select(basket => HeldBasket.Of(Array.ConvertAll(basket.Codes, index.Find), basket.Number)),
-        ];
-        return known.Length > 0 && later.Length > 0 && products > 0
-            ? (known, later, index, from)
-            : throw new SetupException($"{path}: {known.Length} baskets before {from:yyyy-MM-dd} and {later.Length} of "
-                + "two or more products from then on. Give --cut a day with baskets on both sides.");
-    }
-
-    // The day of the published protocol where the file has it, else the last fifth.
-    private static DateOnly CutOf(DateOnly[] days) =>
-        days.Length == 0 || (days[0] < _publishedCut && days[^1] >= _publishedCut)
-            ? _publishedCut
-            : days[days.Length * 4 / 5];
-
     /// <summary>Proposals for a basket, best first.</summary>
     private delegate IEnumerable<int> Ranking(int[] basket);
-
-    /// <param name="Hidden">Negative if the product was unknown before: nobody can propose it.</param>
-    /// <param name="Rest">The known ones of the others.</param>
-    private readonly record struct HeldBasket(int Hidden, int[] Rest)
-    {
-        public static HeldBasket Of(int[] items, long number)
-        {
-            var hidden = (int)(number % items.Length);
-            return new HeldBasket(
-                items[hidden] < 0 ? int.MinValue : items[hidden],
-                [.. items.Where((item, at) => at != hidden && item >= 0)]);
-        }
-    }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Tables;
 
@@ -10,14 +9,12 @@ internal static class LabelledFile
     /// <summary>Stands between column and text in the name of a feature.</summary>
     public const string Is = " = ";
 
-    private const int MostTexts = 30;
+    /// <summary>Different texts of a column that are told apart or shown.</summary>
+    public const int MostTexts = 30;
+
     private const int MostRows = 5_000_000;
 
-    // A column with fewer texts than this share is one of numbers with slips.
-    private const double MostSlips = 0.1;
-
     private static readonly string[] _yes = ["true", "yes", "y", "1"];
-    private static readonly string[] _missing = ["", "na", "n/a", "nan", "null", "?"];
 
     /// <exception cref="SetupException">Something is missing or wrong; the message says what to do.</exception>
     public static LabelledRows Read(FileInfo file, LabelChoice choice)
@@ -28,7 +25,8 @@ internal static class LabelledFile
         var labels = rows.ConvertAll(row => row[label]);
         var positive = PositiveOf(file, choice, labels);
         var columns = header.Index().Where(column => !dropped.Contains(column.Index))
-            .SelectMany(column => Expand(file, column.Item, rows.ConvertAll(row => row[column.Index]))).ToArray();
+            .SelectMany(column => FeatureColumns.Expand(file, column.Item, rows.ConvertAll(row => row[column.Index])))
+            .ToArray();
         if (columns.Length == 0)
         {
             throw new SetupException($"{file.Name}: no column is left to learn from.");
@@ -103,52 +101,6 @@ internal static class LabelledFile
         var yes = values.Where(value => _yes.Contains(value, StringComparer.OrdinalIgnoreCase)).ToArray();
         return values.Length == 2 && yes.Length == 1 ? yes[0] : throw new SetupException(
             $"{file.Name}: say with --positive which '{choice.Label}' counts as yes. There are: {Some(values)}.");
-    }
-
-    private static IEnumerable<(string Name, float[] Values)> Expand(FileInfo file, string name, List<string> fields)
-    {
-        var numbers = new float[fields.Count];
-        var plain = HasDecimalCommas(fields) ? fields.ConvertAll(field => field.Replace(',', '.')) : fields;
-        var texts = plain.Index().Where(field => !IsNumber(field.Item, out numbers[field.Index])).ToArray();
-        if (texts.Length == 0)
-        {
-            return numbers.Any(float.IsFinite) ? [(name, numbers)] : [];
-        }
-
-        if (texts.Length < MostSlips * fields.Count)
-        {
-            throw new SetupException($"{file.Name} row {texts[0].Index + 1}: '{name}' is '{texts[0].Item}', and a "
-                + "number in nearly all other rows. Correct it, or leave the column out with --drop.");
-        }
-
-        return fields.GroupBy(field => field, StringComparer.OrdinalIgnoreCase)
-            .OrderByDescending(group => group.Count()).ThenBy(group => group.Key, StringComparer.Ordinal)
-            .Take(MostTexts)
-            .Select(group => (name + Is + group.Key, fields.Select(
-                field => field.Equals(group.Key, StringComparison.OrdinalIgnoreCase) ? 1f : 0).ToArray()));
-    }
-
-    // 1,234 alone may be either; 0,5 and 12,25 are told by the digits after the comma.
-    private static bool HasDecimalCommas(List<string> fields)
-    {
-        var commas = fields.FindAll(field => field.Contains(',', StringComparison.Ordinal));
-        return commas.Exists(field => field.Length - field.IndexOf(',', StringComparison.Ordinal) != 4)
-            && commas.TrueForAll(field => field.Count(letter => letter == ',') == 1)
-            && !fields.Exists(field => field.Contains('.', StringComparison.Ordinal));
-    }
-
-    private static bool IsNumber(string field, out float value)
-    {
-        if (bool.TryParse(field, out var isTrue))
-        {
-            value = isTrue ? 1 : 0;
-            return true;
-        }
-
-        value = float.NaN;
-        return _missing.Contains(field, StringComparer.OrdinalIgnoreCase)
-            || (float.TryParse(field, NumberStyles.Float, CultureInfo.InvariantCulture, out value)
-                && float.IsFinite(value));
     }
 
     private static string Some(IReadOnlyList<string> names) =>

@@ -29,44 +29,46 @@ internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> pu
 
         PurchaseHistory[] histories = [.. customers.Select(one => one.History)];
         var sound = new List<string>();
+        var weeks = (last - now) / Week;
         EvaluatedModel[] rows =
         [
-            Judge(() => BetaGeometricModel.Fit(histories, leavesAfterFirst: false)),
-            Judge(() => BetaGeometricModel.Fit(histories, leavesAfterFirst: true)),
-            Judge(() => ParetoModel.Fit(histories)),
+            Judge(() => BetaGeometricModel.Fit(histories, leavesAfterFirst: false), customers, weeks, sound),
+            Judge(() => BetaGeometricModel.Fit(histories, leavesAfterFirst: true), customers, weeks, sound),
+            Judge(() => ParetoModel.Fit(histories), customers, weeks, sound),
         ];
         JudgeSpend(customers);
         report($"BG/NBD calls all {customers.Length - returned:N0} who bought once alive: take another model to find "
             + "those who left.");
         return new EvaluationResult(
             $"{name}: {customers.Length:N0} customers until {DateOnly.FromDayNumber(now):yyyy-MM-dd}, "
-            + $"{customers.Sum(one => one.Later):N0} purchases in the {(last - now) / Week:0.#} weeks after",
+            + $"{customers.Sum(one => one.Later):N0} purchases in the {weeks:0.#} weeks after",
             sound.LastOrDefault() ?? "none, for no lifetime model suits this shop; learn from its orders instead: "
                 + "./ecom evaluate propensity",
             rows)
         {
             Use = "model to take",
         };
+    }
 
-        EvaluatedModel Judge(Func<ILifetimeModel> fit)
+    // A model without fault is added to the sound ones.
+    private EvaluatedModel Judge(Func<ILifetimeModel> fit, Customer[] customers, double weeks, List<string> sound)
+    {
+        var meter = new Meter();
+        var model = fit();
+        var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
+        Tell(model.Name, model.Parameters, model.LogLikelihood, model.Fault);
+        if (model.Fault is null)
         {
-            var meter = new Meter();
-            var model = fit();
-            var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
-            Tell(model.Name, model.Parameters, model.LogLikelihood, model.Fault);
-            if (model.Fault is null)
-            {
-                sound.Add(model.Name);
-            }
-
-            var scoring = new Meter();
-            var expected = Array.ConvertAll(histories, one => model.ExpectedPurchases(one, (last - now) / Week));
-            return new EvaluatedModel(
-                model.Name, MetricsOf(model, customers, expected), wall, cpu, scoring.WallSeconds)
-            {
-                Parameters = model.Parameters,
-            };
+            sound.Add(model.Name);
         }
+
+        var scoring = new Meter();
+        var expected = Array.ConvertAll(customers, one => model.ExpectedPurchases(one.History, weeks));
+        return new EvaluatedModel(
+            model.Name, MetricsOf(model, customers, expected), wall, cpu, scoring.WallSeconds)
+        {
+            Parameters = model.Parameters,
+        };
     }
 
     private void JudgeSpend(Customer[] customers)

@@ -32,25 +32,10 @@ internal sealed class RulesEvaluation(
         var file = BasketFile.Read(path);
         var read = (Wall: reading.WallSeconds, Cpu: reading.CpuSeconds);
         var least = ItemSetOptions.CountOf(options.Support, file.Baskets.Count);
-        report($"{file.Baskets.Count:N0} baskets of {file.Items.Count:N0} items, separated by {file.Form}; "
-            + $"a set must be in {least:N0}.");
-        if (file.Twins.ToList() is { Count: > 0 } twins)
-        {
-            report($"{twins.Count} items are written with and without a blank at the end, and counted as one: "
-                + $"'{string.Join("', '", twins.Take(Shown))}'{(twins.Count > Shown ? ", …" : "")}.");
-        }
+        Describe(file, least);
 
         var mining = new Meter();
-        var mined = FrequentItemSets.Mine(
-            file.Baskets,
-            new ItemSetOptions
-            {
-                MinimumCount = least,
-                MaximumLength = options.MaximumLength,
-                MaximumItemSets = options.MaximumItemSets,
-                Threads = options.Threads,
-            },
-            cancellation);
+        var mined = FrequentItemSets.Mine(file.Baskets, SearchFor(least), cancellation);
         var mine = (Wall: mining.WallSeconds, Cpu: mining.CpuSeconds);
         var metrics = new Dictionary<string, double>
         {
@@ -79,6 +64,25 @@ internal sealed class RulesEvaluation(
         {
             Use = "what the service mines with",
         };
+    }
+
+    private ItemSetOptions SearchFor(int least) => new()
+    {
+        MinimumCount = least,
+        MaximumLength = options.MaximumLength,
+        MaximumItemSets = options.MaximumItemSets,
+        Threads = options.Threads,
+    };
+
+    private void Describe(BasketFile file, int least)
+    {
+        report($"{file.Baskets.Count:N0} baskets of {file.Items.Count:N0} items, separated by {file.Form}; "
+            + $"a set must be in {least:N0}.");
+        if (file.Twins.ToList() is { Count: > 0 } twins)
+        {
+            report($"{twins.Count} items are written with and without a blank at the end, and counted as one: "
+                + $"'{string.Join("', '", twins.Take(Shown))}'{(twins.Count > Shown ? ", …" : "")}.");
+        }
     }
 
     private void AddRules(

@@ -14,9 +14,6 @@ internal sealed class PlannedEvaluation(
 {
     private const string Planned = "planned";
     private const int BetweenFits = 10;
-    private const int FewestBefore = 8;
-    private const int Recent = 12;
-    private const int Year = 52;
     private const int Judged = 20;
     private const double HalfLife = 5;
 
@@ -25,12 +22,6 @@ internal sealed class PlannedEvaluation(
 
     // Misses that are smaller count the same.
     private const double LeastMiss = 0.1;
-
-    // Periods without any like them keep a little of the recent level.
-    private const double WeightOfLevel = 0.2;
-
-    // How far a plan may be from another one, strictly and loosely.
-    private static readonly double[] _widths = [0.05, 0.2];
 
     private static readonly GradientBoostingOptions _options = new()
     {
@@ -50,6 +41,7 @@ internal sealed class PlannedEvaluation(
     {
         var meter = new Meter();
         var start = _last - horizon + 1;
+        const int FewestBefore = PlannedExample.FewestBefore;
         var longer = series.Where(one => one.Periods.Length > FewestBefore).ToArray();
         if (!longer.Any(one => one.Periods[FewestBefore] < start) || !longer.Any(one => one.Periods[^1] >= start))
         {
@@ -57,7 +49,7 @@ internal sealed class PlannedEvaluation(
         }
 
         var expectations = new PlannedExpectations(series, start - 1);
-        var examples = series.SelectMany(one => Examples(one, expectations.Of(one))).ToArray();
+        var examples = series.SelectMany(one => PlannedExample.Of(one, expectations.Of(one), start - 1)).ToArray();
 
         // Forecasts of periods that their model did not know, first those just before.
         var made = new List<Forecast>();
@@ -104,9 +96,9 @@ internal sealed class PlannedEvaluation(
 
     // Weights by expected units turn errors of the logarithm into errors of units. Trees minimise squares; a second fit
     // with weights by the errors of the first makes it a median.
-    private Func<Example, double> Fit(Example[] known)
+    private Func<PlannedExample, double> Fit(PlannedExample[] known)
     {
-        TreeEnsemble Weighing(Func<Example, double> weight) => GradientBoosting.Fit(
+        TreeEnsemble Weighing(Func<PlannedExample, double> weight) => GradientBoosting.Fit(
             known.SelectMany(one => one.Row).ToArray(),
             known[0].Row.Length,
             [.. known.Select(one => (float)(Math.Log(one.Units) - one.Level))],
@@ -146,84 +138,7 @@ internal sealed class PlannedEvaluation(
             0);
     }
 
-    // What is known of a period before it: what was planned for it, and what came earlier.
-    private IEnumerable<Example> Examples(PlannedSeries one, (double Value, double Variance)[] expected)
-    {
-        var logs = Array.ConvertAll(one.Units, units => Math.Log(units));
-        double[] missed = [.. logs.Zip(expected, (log, said) => log - said.Value)];
-        var known = one.Units.Where((_, at) => one.Periods[at] <= _last - horizon).ToArray();
-        var change = known.Skip(1).Zip(known, (now, before) => Math.Abs(now - before)).DefaultIfEmpty().Average();
-        for (var at = FewestBefore; at < logs.Length; at++)
-        {
-            var past = logs[Math.Max(0, at - Recent)..at];
-            var level = past.Average();
-            var row = new List<float>
-            {
-                (float)level,
-                (float)(past[^1] - level),
-                (float)(past.TakeLast(4).Average() - level),
-                (float)Math.Sqrt(past.Average(value => (value - level) * (value - level))),
-                (float)(logs[Math.Max(0, at - (2 * Recent))..at].Average() - level),
-                one.Periods[at] - one.Periods[at - 1],
-                one.Periods[at] % Year,
-                (float)(expected[at].Value - level),
-                (float)Math.Sqrt(expected[at].Variance),
-                (float)missed[at - 1],
-                (float)missed[(at - 4)..at].Average(),
-            };
-            foreach (var planned in one.Planned)
-            {
-                var (now, usual) = (planned.Values[at], planned.Values[Math.Max(0, at - Recent)..at].Average());
-                var year = planned.Values[Math.Max(0, at - Year)..at];
-                row.AddRange(
-                [
-                    (float)now, (float)(now - usual), (float)(now - planned.Values[at - 1]),
-                    (float)planned.OfOthers[at], (float)(now - planned.OfOthers[at]),
-                    (float)(now - year.Min()), (float)(now - year.Max()),
-                    (float)(planned.OfOthers[at] - planned.OfOthers[Math.Max(0, at - Recent)..at].Average()),
-                ]);
-            }
-
-            foreach (var width in _widths)
-            {
-                var (alike, weight) = Alike(one, logs, at, level, width);
-                row.AddRange([(float)(alike - level), (float)weight]);
-            }
-
-            yield return new Example(
-                one.Periods[at], one.Units[at], one.Units[at - 1], level, expected[at].Value, change, [.. row]);
-        }
-    }
-
-    // What periods of such a plan brought: each of the last year counts by how near its plan was, and how late it is.
-    private static (double Level, double Weight) Alike(
-        PlannedSeries one, double[] logs, int at, double level, double width)
-    {
-        var (sum, weight) = (WeightOfLevel * level, WeightOfLevel);
-        for (var before = Math.Max(0, at - Year); before < at; before++)
-        {
-            var distance = one.Planned.Sum(planned =>
-                Math.Pow((planned.Values[before] - planned.Values[at]) / width, 2)
-                + Math.Pow((planned.OfOthers[before] - planned.OfOthers[at]) / (2 * width), 2));
-            var near = Math.Exp((-distance / 2) - ((double)(at - before) / Year));
-            sum += near * logs[before];
-            weight += near;
-        }
-
-        return (sum / weight, weight);
-    }
-
-    /// <param name="Period">The period.</param>
-    /// <param name="Units">What it brought.</param>
-    /// <param name="Before">What the one before brought.</param>
-    /// <param name="Level">Mean logarithm of late.</param>
-    /// <param name="Expected">Logarithm that the series by itself lets expect.</param>
-    /// <param name="Change">Usual change from period to period.</param>
-    /// <param name="Row">What the model of all series looks at.</param>
-    private sealed record Example(
-        int Period, double Units, double Before, double Level, double Expected, double Change, float[] Row);
-
-    private sealed record Forecast(Example Of, double Median)
+    private sealed record Forecast(PlannedExample Of, double Median)
     {
         public double Mean { get; init; }
     }

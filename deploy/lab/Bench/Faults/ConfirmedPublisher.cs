@@ -1,0 +1,82 @@
+using RabbitMQ.Client;
+using RabbitMQ.Client.Exceptions;
+
+namespace Ecom.Lab.Bench.Faults;
+
+/// <summary>A message as it goes to an exchange.</summary>
+internal sealed record BusMessage(Guid MessageId, string Exchange, ReadOnlyMemory<byte> Body);
+
+/// <summary>Publishes to a system's broker until it confirms, also across its restarts.</summary>
+internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
+{
+    private const int AtOnce = 64;
+    private const string ContentType = "application/vnd.masstransit+json";
+    private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500);
+    private IConnection? _connection;
+    private IChannel? _channel;
+
+    // What the broker did not confirm is sent once more: one copy too many does no harm.
+    public async Task PublishAsync(IReadOnlyList<BusMessage> messages, CancellationToken cancellation)
+    {
+        foreach (var chunk in messages.Chunk(AtOnce))
+        {
+            while (true)
+            {
+                try
+                {
+                    var channel = await OpenAsync(cancellation);
+                    using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+                    limit.CancelAfter(TimeSpan.FromSeconds(15));
+                    await Task.WhenAll(chunk.Select(copy => PublishAsync(channel, copy, limit.Token)));
+                    break;
+                }
+                catch (Exception lost) when (IsAway(lost, cancellation))
+                {
+                    await Task.Delay(_pause, cancellation);
+                }
+            }
+        }
+    }
+
+    public ValueTask DisposeAsync() => _connection?.DisposeAsync() ?? ValueTask.CompletedTask;
+
+    private static bool IsAway(Exception error, CancellationToken cancellation) =>
+        error is BrokerUnreachableException or OperationInterruptedException or PublishException or IOException
+            or ObjectDisposedException
+        || (error is OperationCanceledException && !cancellation.IsCancellationRequested);
+
+    private static Task PublishAsync(IChannel channel, BusMessage copy, CancellationToken cancellation) =>
+        channel.BasicPublishAsync(
+            copy.Exchange,
+            string.Empty,
+            mandatory: false,
+            new BasicProperties
+            {
+                MessageId = copy.MessageId.ToString(),
+                ContentType = ContentType,
+                Persistent = true,
+            },
+            copy.Body,
+            cancellation).AsTask();
+
+    private async Task<IChannel> OpenAsync(CancellationToken cancellation)
+    {
+        if (_channel is { IsOpen: true } open)
+        {
+            return open;
+        }
+
+        if (_connection is not null)
+        {
+            await _connection.DisposeAsync();
+            _connection = null;
+        }
+
+        var factory = new ConnectionFactory { Uri = trial.Broker, AutomaticRecoveryEnabled = false };
+        _connection = await factory.CreateConnectionAsync(cancellation);
+        _channel = await _connection.CreateChannelAsync(
+            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),
+            cancellation);
+        return _channel;
+    }
+}

@@ -1,0 +1,54 @@
+using System.Globalization;
+using Ecom.Algorithms.Recommendation;
+using Ecom.Cli.Infrastructure;
+
+namespace Ecom.Lab.Evaluate.Customers;
+
+/// <summary>Cuts the sales of Online Retail at a day: baskets to learn from, and later ones to complete.</summary>
+internal static class BasketSplit
+{
+    /// <summary>Products that a later basket has at most.</summary>
+    public const int LongestBasket = 200;
+
+    private static readonly DateOnly _publishedCut = new(2011, 10, 1);
+
+    // Postage, fees, samples and corrections.
+    private static readonly HashSet<string> _noProducts =
+        ["POST", "DOT", "M", "m", "C2", "BANK CHARGES", "AMAZONFEE", "S", "D", "PADS"];
+
+    /// <exception cref="SetupException">One side of the cut has no baskets.</exception>
+    public static (int[][] Known, HeldBasket[] Later, IdIndex Index, DateOnly From) Read(string path, DateOnly? cut)
+    {
+        var baskets = OnlineRetailFile.Read(path, keepCase: true)
+            .Where(line => RetailSales.IsSale(line) && !_noProducts.Contains(line.StockCode))
+            .GroupBy(line => line.InvoiceNo)
+            .Where(invoice => long.TryParse(invoice.Key, NumberStyles.None, CultureInfo.InvariantCulture, out _))
+            .Select(invoice => (
+                Number: long.Parse(invoice.Key, CultureInfo.InvariantCulture),
+                Day: DateOnly.FromDateTime(invoice.First().InvoiceDate),
+                Codes: invoice.Select(line => line.StockCode).Distinct().Order(StringComparer.Ordinal).ToArray()))
+            .ToArray();
+        var from = cut ?? CutOf([.. baskets.Select(basket => basket.Day).Order()]);
+        var index = new IdIndex();
+        int[][] known =
+        [
+            .. baskets.Where(basket => basket.Day < from).Select(basket => Array.ConvertAll(basket.Codes, index.Add)),
+        ];
+        var products = index.Count;
+        HeldBasket[] later =
+        [
+            .. baskets.Where(basket => basket.Day >= from && basket.Codes.Length is >= 2 and <= LongestBasket)
+                .Select(basket => HeldBasket.Of(Array.ConvertAll(basket.Codes, index.Find), basket.Number)),
+        ];
+        return known.Length > 0 && later.Length > 0 && products > 0
+            ? (known, later, index, from)
+            : throw new SetupException($"{path}: {known.Length} baskets before {from:yyyy-MM-dd} and {later.Length} of "
+                + "two or more products from then on. Give --cut a day with baskets on both sides.");
+    }
+
+    // The day of the published protocol where the file has it, else the last fifth.
+    private static DateOnly CutOf(DateOnly[] days) =>
+        days.Length == 0 || (days[0] < _publishedCut && days[^1] >= _publishedCut)
+            ? _publishedCut
+            : days[days.Length * 4 / 5];
+}

@@ -1,0 +1,98 @@
+namespace Ecom.Lab.Evaluate.Forecast;
+
+/// <summary>A period of a series to learn from or to forecast, with what was known before it.</summary>
+/// <param name="Period">The period.</param>
+/// <param name="Units">What it brought.</param>
+/// <param name="Before">What the one before brought.</param>
+/// <param name="Level">Mean logarithm of late.</param>
+/// <param name="Expected">Logarithm that the series by itself lets expect.</param>
+/// <param name="Change">Usual change from period to period.</param>
+/// <param name="Row">What the model of all series looks at.</param>
+internal sealed record PlannedExample(
+    int Period, double Units, double Before, double Level, double Expected, double Change, float[] Row)
+{
+    /// <summary>Periods that a series must have had before its first example.</summary>
+    public const int FewestBefore = 8;
+
+    private const int Recent = 12;
+    private const int Year = 52;
+
+    // Periods without any like them keep a little of the recent level.
+    private const double WeightOfLevel = 0.2;
+
+    // How far a plan may be from another one, strictly and loosely.
+    private static readonly double[] _widths = [0.05, 0.2];
+
+    // What is known of a period before it: what was planned for it, and what came earlier.
+    public static IEnumerable<PlannedExample> Of(
+        PlannedSeries one, (double Value, double Variance)[] expected, int lastKnown)
+    {
+        var logs = Array.ConvertAll(one.Units, units => Math.Log(units));
+        double[] missed = [.. logs.Zip(expected, (log, said) => log - said.Value)];
+        var known = one.Units.Where((_, at) => one.Periods[at] <= lastKnown).ToArray();
+        var change = known.Skip(1).Zip(known, (now, before) => Math.Abs(now - before)).DefaultIfEmpty().Average();
+        for (var at = FewestBefore; at < logs.Length; at++)
+        {
+            var past = logs[Math.Max(0, at - Recent)..at];
+            var level = past.Average();
+            var row = new List<float>
+            {
+                (float)level,
+                (float)(past[^1] - level),
+                (float)(past.TakeLast(4).Average() - level),
+                (float)Math.Sqrt(past.Average(value => (value - level) * (value - level))),
+                (float)(logs[Math.Max(0, at - (2 * Recent))..at].Average() - level),
+                one.Periods[at] - one.Periods[at - 1],
+                one.Periods[at] % Year,
+                (float)(expected[at].Value - level),
+                (float)Math.Sqrt(expected[at].Variance),
+                (float)missed[at - 1],
+                (float)missed[(at - 4)..at].Average(),
+            };
+            AddPlans(row, one, at);
+            foreach (var width in _widths)
+            {
+                var (alike, weight) = Alike(one, logs, at, level, width);
+                row.AddRange([(float)(alike - level), (float)weight]);
+            }
+
+            yield return new PlannedExample(
+                one.Periods[at], one.Units[at], one.Units[at - 1], level, expected[at].Value, change, [.. row]);
+        }
+    }
+
+    // Each plan against its own past and against those of the other series.
+    private static void AddPlans(List<float> row, PlannedSeries one, int at)
+    {
+        foreach (var planned in one.Planned)
+        {
+            var (now, usual) = (planned.Values[at], planned.Values[Math.Max(0, at - Recent)..at].Average());
+            var year = planned.Values[Math.Max(0, at - Year)..at];
+            row.AddRange(
+            [
+                (float)now, (float)(now - usual), (float)(now - planned.Values[at - 1]),
+                (float)planned.OfOthers[at], (float)(now - planned.OfOthers[at]),
+                (float)(now - year.Min()), (float)(now - year.Max()),
+                (float)(planned.OfOthers[at] - planned.OfOthers[Math.Max(0, at - Recent)..at].Average()),
+            ]);
+        }
+    }
+
+    // What periods of such a plan brought: each of the last year counts by how near its plan was, and how late it is.
+    private static (double Level, double Weight) Alike(
+        PlannedSeries one, double[] logs, int at, double level, double width)
+    {
+        var (sum, weight) = (WeightOfLevel * level, WeightOfLevel);
+        for (var before = Math.Max(0, at - Year); before < at; before++)
+        {
+            var distance = one.Planned.Sum(planned =>
+                Math.Pow((planned.Values[before] - planned.Values[at]) / width, 2)
+                + Math.Pow((planned.OfOthers[before] - planned.OfOthers[at]) / (2 * width), 2));
+            var near = Math.Exp((-distance / 2) - ((double)(at - before) / Year));
+            sum += near * logs[before];
+            weight += near;
+        }
+
+        return (sum / weight, weight);
+    }
+}

@@ -1,0 +1,41 @@
+using Ecom.Algorithms.Evaluation;
+using Ecom.Algorithms.Recommendation;
+
+namespace Ecom.Lab.Evaluate;
+
+/// <summary>How well ranked lists meet the test part.</summary>
+internal static class RankingScores
+{
+    /// <summary>Places of the longest list that is judged.</summary>
+    public const int Long = 20;
+
+    private const int Short = 10;
+
+    /// <summary>Ranks for every user of the test part; the meter tells how long that took.</summary>
+    public static Dictionary<string, double> Of(RankingData data, Func<int[], Interactions, int[][]> rank, Meter meter)
+    {
+        var users = Enumerable.Range(0, data.Test.UserCount)
+            .Where(user => data.Test.ItemsOf(user).Length > 0).ToArray();
+        var lists = rank(users, data.ExcludedInTest ?? data.All.Matrix);
+        var seconds = meter.WallSeconds;
+        var (ndcg10, hits10, recall20, ndcg20) = (0.0, 0.0, 0.0, 0.0);
+        for (var at = 0; at < users.Length; at++)
+        {
+            var relevant = new HashSet<int>([.. data.Test.ItemsOf(users[at])]);
+            ndcg10 += RankingMetrics.Ndcg(lists[at], relevant, Short);
+            hits10 += RankingMetrics.HitRate(lists[at], relevant, Short);
+            recall20 += RankingMetrics.Recall(lists[at], relevant, Long);
+            ndcg20 += RankingMetrics.Ndcg(lists[at], relevant, Long);
+        }
+
+        return new Dictionary<string, double>
+        {
+            ["ndcg@10"] = ndcg10 / users.Length,
+            ["hr@10"] = hits10 / users.Length,
+            ["recall@20"] = recall20 / users.Length,
+            ["ndcg@20"] = ndcg20 / users.Length,
+            ["coverage@20"] = lists.SelectMany(list => list).Distinct().Count() / (double)data.Test.ItemCount,
+            ["usersPerSecond"] = users.Length / seconds,
+        };
+    }
+}
