@@ -82,6 +82,14 @@ public sealed partial class ShopOptions
             yield return (nameof(Name), $"At most {LongestName} characters, on one line.");
         }
 
+        foreach (var problem in ProblemsOfLists())
+        {
+            yield return problem;
+        }
+    }
+
+    private IEnumerable<(string Field, string Problem)> ProblemsOfLists()
+    {
         if (Languages.FirstOrDefault(language => !Language().IsMatch(language)) is { } wrong)
         {
             yield return (nameof(Languages), $"\"{wrong}\" is not a language. Write a code such as de or de-AT.");

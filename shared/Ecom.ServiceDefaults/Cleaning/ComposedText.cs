@@ -11,14 +11,6 @@ namespace Ecom.ServiceDefaults.Cleaning;
 /// </remarks>
 internal static class ComposedText
 {
-    private const int HangulBase = 0xAC00;
-    private const int LeadBase = 0x1100;
-    private const int VowelBase = 0x1161;
-    private const int TailBase = 0x11A7;
-    private const int LeadCount = 19;
-    private const int VowelCount = 21;
-    private const int TailCount = 28;
-
     // Nothing below U+0300 composes or reorders with what precedes it.
     private const char FirstOfInterest = '\u0300';
 
@@ -77,15 +69,9 @@ internal static class ComposedText
 
     private static void Decompose(int code, List<int> codes)
     {
-        var syllable = code - HangulBase;
-        if (syllable is >= 0 and < LeadCount * VowelCount * TailCount)
+        if (Hangul.IsSyllable(code))
         {
-            codes.Add(LeadBase + (syllable / (VowelCount * TailCount)));
-            codes.Add(VowelBase + (syllable % (VowelCount * TailCount) / TailCount));
-            if (syllable % TailCount is var tail and > 0)
-            {
-                codes.Add(TailBase + tail);
-            }
+            Hangul.Decompose(code, codes);
         }
         else if (_decompositions.TryGetValue(code, out var parts))
         {
@@ -143,25 +129,9 @@ internal static class ComposedText
         codes.RemoveRange(kept, codes.Count - kept);
     }
 
-    private static int? Composite(int first, int second)
-    {
-        var lead = first - LeadBase;
-        var vowel = second - VowelBase;
-        if (lead is >= 0 and < LeadCount && vowel is >= 0 and < VowelCount)
-        {
-            return HangulBase + (((lead * VowelCount) + vowel) * TailCount);
-        }
-
-        var syllable = first - HangulBase;
-        var tail = second - TailBase;
-        if (syllable is >= 0 and < LeadCount * VowelCount * TailCount && syllable % TailCount == 0
-            && tail is > 0 and < TailCount)
-        {
-            return first + tail;
-        }
-
-        return _composites.TryGetValue((first, second), out var composed) ? composed : null;
-    }
+    private static int? Composite(int first, int second) =>
+        Hangul.Composite(first, second)
+        ?? (_composites.TryGetValue((first, second), out var composed) ? composed : null);
 
     private static int Class(int code) => _classes.GetValueOrDefault(code);
 

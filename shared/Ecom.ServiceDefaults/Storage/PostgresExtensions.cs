@@ -35,33 +35,8 @@ public static class PostgresExtensions
         var configured = builder.Configuration.GetConnectionString("Postgres")
             ?? throw new InvalidOperationException("ConnectionStrings:Postgres is not configured.");
 
-        builder.Services.AddSingleton(services =>
-        {
-            var identity = services.GetRequiredService<ServiceIdentity>();
-            var connection = new NpgsqlConnectionStringBuilder(configured) { SearchPath = identity.Schema };
-            if (!configured.Contains("Maximum Pool Size", StringComparison.OrdinalIgnoreCase))
-            {
-                connection.MaxPoolSize = 10;
-            }
-
-            if (!configured.Contains("Auto Prepare", StringComparison.OrdinalIgnoreCase))
-            {
-                // Parsing and planning took a tenth of the server's time.
-                connection.MaxAutoPrepare = 40;
-            }
-
-            // Nothing stays in a session: settings end with their transaction, and whoever locks or listens ends it. To
-            // reset each session before it is used again took a twentieth of the server's time.
-            connection.NoResetOnClose = true;
-            connection.ApplicationName ??= identity.Name;
-            var source = new NpgsqlDataSourceBuilder(connection.ConnectionString);
-
-            // A command without a cause is a job that looks whether there is work: many a second, and nobody's trace.
-            source.ConfigureTracing(tracing => tracing
-                .ConfigureCommandFilter(_ => Activity.Current is not null)
-                .ConfigureBatchFilter(_ => Activity.Current is not null));
-            return source.Build();
-        });
+        builder.Services.AddSingleton(
+            services => DataSourceOf(configured, services.GetRequiredService<ServiceIdentity>()));
         builder.Services.AddHostedService(
             services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
         builder.Services.AddOptions<PrivacyOptions>()
@@ -79,6 +54,33 @@ public static class PostgresExtensions
             failureStatus: null,
             tags: ["ready"]));
         return builder;
+    }
+
+    private static NpgsqlDataSource DataSourceOf(string configured, ServiceIdentity identity)
+    {
+        var connection = new NpgsqlConnectionStringBuilder(configured) { SearchPath = identity.Schema };
+        if (!configured.Contains("Maximum Pool Size", StringComparison.OrdinalIgnoreCase))
+        {
+            connection.MaxPoolSize = 10;
+        }
+
+        if (!configured.Contains("Auto Prepare", StringComparison.OrdinalIgnoreCase))
+        {
+            // Parsing and planning took a tenth of the server's time.
+            connection.MaxAutoPrepare = 40;
+        }
+
+        // Nothing stays in a session: settings end with their transaction, and whoever locks or listens ends it. To
+        // reset each session before it is used again took a twentieth of the server's time.
+        connection.NoResetOnClose = true;
+        connection.ApplicationName ??= identity.Name;
+        var source = new NpgsqlDataSourceBuilder(connection.ConnectionString);
+
+        // A command without a cause is a job that looks whether there is work: many a second, and nobody's trace.
+        source.ConfigureTracing(tracing => tracing
+            .ConfigureCommandFilter(_ => Activity.Current is not null)
+            .ConfigureBatchFilter(_ => Activity.Current is not null));
+        return source.Build();
     }
 
     private sealed class PostgresCheck(NpgsqlDataSource database, bool needsWrites) : IHealthCheck

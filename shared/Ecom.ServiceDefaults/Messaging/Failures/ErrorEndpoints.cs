@@ -9,12 +9,11 @@ using RabbitMQ.Client.Exceptions;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
-/// <summary>Messages that this service could not handle: list, read, replay, discard.</summary>
+/// <summary>Messages that this service could not handle: list, read, replay.</summary>
 internal static class ErrorEndpoints
 {
     private const int MostRows = 500;
     private const int MostAtOnce = 1_000;
-    private const int MostReasonCharacters = 500;
 
     private static readonly string[] _states =
         [ParkedMessage.Parked, ParkedMessage.Replayed, ParkedMessage.Discarded];
@@ -30,10 +29,7 @@ internal static class ErrorEndpoints
             .WithSummary("Returns one message to its queue. Repeating this is harmless.");
         group.MapPost("/replay", ReplayErrors).WithName(nameof(ReplayErrors))
             .WithSummary("Returns parked messages to their queues, oldest first.");
-        group.MapPost("/{id:guid}/discard", DiscardError).WithName(nameof(DiscardError))
-            .WithSummary("Discards one parked message.");
-        group.MapPost("/discard", DiscardErrors).WithName(nameof(DiscardErrors))
-            .WithSummary("Discards parked messages of a queue or type, oldest first.");
+        group.MapDiscards();
     }
 
     private static async Task<Results<Ok<ErrorPage>, ProblemHttpResult>> ListErrors(
@@ -109,80 +105,21 @@ internal static class ErrorEndpoints
         }
     }
 
-    private static async Task<Results<Ok<ErrorItem>, ProblemHttpResult>> DiscardError(
-        Guid id,
-        ErrorDiscard discard,
-        HttpContext context,
-        ParkedMessages parked,
-        ParkedCounts counts,
-        CancellationToken cancellation)
-    {
-        if (WhyNot(discard) is { } problem)
-        {
-            return problem;
-        }
-
-        var discarded = await parked.DiscardAsync(id, Client(context), discard.Reason!, cancellation);
-        await counts.RefreshAsync(cancellation);
-        if (await parked.FindAsync(id, cancellation) is not { } row)
-        {
-            return NotFound();
-        }
-
-        return discarded
-            ? TypedResults.Ok(ErrorItem.Of(row))
-            : TypedResults.Problem(
-                title: "Handled already",
-                detail: $"It was {row.State} by {row.HandledBy} at {row.HandledAt:u}. There is nothing left to do.",
-                statusCode: StatusCodes.Status409Conflict);
-    }
-
-    private static async Task<Results<Ok<HandledErrors>, ProblemHttpResult>> DiscardErrors(
-        ErrorDiscard discard,
-        HttpContext context,
-        ParkedMessages parked,
-        ParkedCounts counts,
-        CancellationToken cancellation)
-    {
-        if (WhyNot(discard) is { } problem)
-        {
-            return problem;
-        }
-
-        var filter = discard.Filter;
-        if (filter is { Queue: null, Type: null })
-        {
-            return Invalid("Nothing selected", "Name a queue or a type. Discarded messages will never have an effect.");
-        }
-
-        var discarded = await parked.DiscardAsync(
-            filter, Limit(discard), Client(context), discard.Reason!, cancellation);
-        await counts.RefreshAsync(cancellation);
-        return await CountLeftAsync(discarded, filter, parked, cancellation);
-    }
-
-    private static async Task<Ok<HandledErrors>> CountLeftAsync(
+    public static async Task<Ok<HandledErrors>> CountLeftAsync(
         int handled, ParkedFilter filter, ParkedMessages parked, CancellationToken cancellation)
     {
         var left = await parked.CountAsync(filter with { State = ParkedMessage.Parked }, cancellation);
         return TypedResults.Ok(new HandledErrors(handled, left.Sum(count => count.Messages)));
     }
 
-    private static ProblemHttpResult? WhyNot(ErrorDiscard discard) =>
-        string.IsNullOrWhiteSpace(discard.Reason) || discard.Reason.Length > MostReasonCharacters
-            ? Invalid(
-                "No reason",
-                $"reason must say why it can be discarded, in at most {MostReasonCharacters} characters.")
-            : null;
-
-    private static int Limit(ErrorSelection? selection) => Math.Clamp(selection?.Limit ?? MostAtOnce, 1, MostAtOnce);
+    public static int Limit(ErrorSelection? selection) => Math.Clamp(selection?.Limit ?? MostAtOnce, 1, MostAtOnce);
 
     private static string? Given(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
 
-    private static string Client(HttpContext context) =>
+    public static string Client(HttpContext context) =>
         context.User.Identity?.Name ?? throw new InvalidOperationException("The endpoint must require a key.");
 
-    private static ProblemHttpResult NotFound() => TypedResults.Problem(
+    public static ProblemHttpResult NotFound() => TypedResults.Problem(
         title: "No such message",
         detail: "This service has no failed message of this id. GET /v1/errors lists them; what was replayed or "
             + "discarded is kept for 30 days.",
@@ -199,6 +136,6 @@ internal static class ErrorEndpoints
                 + "back: repeating this is harmless.",
             statusCode: StatusCodes.Status503ServiceUnavailable);
 
-    private static ProblemHttpResult Invalid(string title, string detail) => TypedResults.Problem(
+    public static ProblemHttpResult Invalid(string title, string detail) => TypedResults.Problem(
         title: title, detail: detail, statusCode: StatusCodes.Status400BadRequest);
 }

@@ -1,0 +1,80 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+
+namespace Ecom.ServiceDefaults.Messaging.Failures;
+
+/// <summary>Gives up parked messages for good, with a reason.</summary>
+internal static class DiscardEndpoints
+{
+    private const int MostReasonCharacters = 500;
+
+    public static void MapDiscards(this RouteGroupBuilder group)
+    {
+        group.MapPost("/{id:guid}/discard", DiscardError).WithName(nameof(DiscardError))
+            .WithSummary("Discards one parked message.");
+        group.MapPost("/discard", DiscardErrors).WithName(nameof(DiscardErrors))
+            .WithSummary("Discards parked messages of a queue or type, oldest first.");
+    }
+
+    private static async Task<Results<Ok<ErrorItem>, ProblemHttpResult>> DiscardError(
+        Guid id,
+        ErrorDiscard discard,
+        HttpContext context,
+        ParkedMessages parked,
+        ParkedCounts counts,
+        CancellationToken cancellation)
+    {
+        if (WhyNot(discard) is { } problem)
+        {
+            return problem;
+        }
+
+        var discarded = await parked.DiscardAsync(id, ErrorEndpoints.Client(context), discard.Reason!, cancellation);
+        await counts.RefreshAsync(cancellation);
+        if (await parked.FindAsync(id, cancellation) is not { } row)
+        {
+            return ErrorEndpoints.NotFound();
+        }
+
+        return discarded
+            ? TypedResults.Ok(ErrorItem.Of(row))
+            : TypedResults.Problem(
+                title: "Handled already",
+                detail: $"It was {row.State} by {row.HandledBy} at {row.HandledAt:u}. There is nothing left to do.",
+                statusCode: StatusCodes.Status409Conflict);
+    }
+
+    private static async Task<Results<Ok<HandledErrors>, ProblemHttpResult>> DiscardErrors(
+        ErrorDiscard discard,
+        HttpContext context,
+        ParkedMessages parked,
+        ParkedCounts counts,
+        CancellationToken cancellation)
+    {
+        if (WhyNot(discard) is { } problem)
+        {
+            return problem;
+        }
+
+        var filter = discard.Filter;
+        if (filter is { Queue: null, Type: null })
+        {
+            return ErrorEndpoints.Invalid(
+                "Nothing selected", "Name a queue or a type. Discarded messages will never have an effect.");
+        }
+
+        var discarded = await parked.DiscardAsync(
+            filter, ErrorEndpoints.Limit(discard), ErrorEndpoints.Client(context), discard.Reason!, cancellation);
+        await counts.RefreshAsync(cancellation);
+        return await ErrorEndpoints.CountLeftAsync(discarded, filter, parked, cancellation);
+    }
+
+    private static ProblemHttpResult? WhyNot(ErrorDiscard discard) =>
+        string.IsNullOrWhiteSpace(discard.Reason) || discard.Reason.Length > MostReasonCharacters
+            ? ErrorEndpoints.Invalid(
+                "No reason",
+                $"reason must say why it can be discarded, in at most {MostReasonCharacters} characters.")
+            : null;
+}

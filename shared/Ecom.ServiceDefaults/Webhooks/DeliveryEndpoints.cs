@@ -1,0 +1,112 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
+
+namespace Ecom.ServiceDefaults.Webhooks;
+
+/// <summary>Deliveries of a webhook, with its dead letters: list, replay.</summary>
+internal static class DeliveryEndpoints
+{
+    private const int LongestPage = 500;
+    private static readonly string[] _states = ["pending", "delivered", "dead"];
+
+    public static void MapDeliveries(this RouteGroupBuilder webhooks)
+    {
+        webhooks.MapGet("/{webhookId:guid}/deliveries", GetDeliveries)
+            .WithName(nameof(GetDeliveries))
+            .WithSummary("Deliveries; state=dead lists dead letters; continue with after=next.");
+        webhooks.MapPost("/{webhookId:guid}/deliveries/{deliveryId:guid}/replay", ReplayDelivery)
+            .WithName(nameof(ReplayDelivery))
+            .WithSummary("Sends a finished delivery again, with the same id.");
+        webhooks.MapPost("/{webhookId:guid}/replay", ReplayDeliveries)
+            .WithName(nameof(ReplayDeliveries))
+            .WithSummary("Sends the dead letters of a range of events or of a time again, with the same ids.");
+    }
+
+    private static async Task<Results<Ok<Page<Delivery>>, ValidationProblem, ProblemHttpResult>> GetDeliveries(
+        Guid webhookId,
+        WebhookStore webhooks,
+        DeliveryStore deliveries,
+        CancellationToken cancellation,
+        string? state = null,
+        long after = 0,
+        int limit = 100)
+    {
+        var problems = new Dictionary<string, string[]>();
+        if (after < 0)
+        {
+            problems[nameof(after)] = ["Must be 0, or a value of next."];
+        }
+
+        if (limit is < 1 or > LongestPage)
+        {
+            problems[nameof(limit)] = [$"Must be between 1 and {LongestPage}."];
+        }
+
+        if (state is not null && !_states.Contains(state))
+        {
+            problems[nameof(state)] = [$"One of: {string.Join(", ", _states)}."];
+        }
+
+        if (problems.Count > 0)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        if (await webhooks.FindAsync(webhookId, cancellation) is null)
+        {
+            return WebhookEndpoints.NotFound();
+        }
+
+        var found = await deliveries.ListAsync(webhookId, state, after, limit, cancellation);
+        return TypedResults.Ok(new Page<Delivery> { Items = found, Next = found.Count > 0 ? found[^1].Number : after });
+    }
+
+    private static async Task<Results<Ok<ReplayResponse>, ProblemHttpResult>> ReplayDelivery(
+        Guid webhookId, Guid deliveryId, DeliveryStore deliveries, CancellationToken cancellation)
+    {
+        var replayed = await deliveries.ReplayAsync(
+            webhookId, new ReplayedRange { DeliveryId = deliveryId, Delivered = true }, cancellation);
+        return replayed == 1
+            ? TypedResults.Ok(new ReplayResponse { Replayed = replayed })
+            : TypedResults.Problem(
+                title: "No such delivery that has ended",
+                detail: "It does not exist, or is still being tried.",
+                statusCode: StatusCodes.Status404NotFound);
+    }
+
+    private static async Task<Results<Ok<ReplayResponse>, ValidationProblem, ProblemHttpResult>> ReplayDeliveries(
+        Guid webhookId,
+        ReplayRequest? body,
+        WebhookStore webhooks,
+        DeliveryStore deliveries,
+        CancellationToken cancellation)
+    {
+        var all = new ReplayedRange();
+        var range = new ReplayedRange
+        {
+            From = body?.From ?? all.From,
+            To = body?.To ?? all.To,
+            Since = body?.Since ?? all.Since,
+            Until = body?.Until ?? all.Until,
+            Delivered = body?.Delivered == true,
+        };
+        if (range.From < 0 || range.To < range.From)
+        {
+            return WebhookEndpoints.Invalid("from", "Positions of events, from ≤ to.");
+        }
+
+        if (range.Until < range.Since)
+        {
+            return WebhookEndpoints.Invalid("since", "Times of events, since ≤ until.");
+        }
+
+        return await webhooks.FindAsync(webhookId, cancellation) is null
+            ? WebhookEndpoints.NotFound()
+            : TypedResults.Ok(new ReplayResponse
+            {
+                Replayed = await deliveries.ReplayAsync(webhookId, range, cancellation),
+            });
+    }
+}
