@@ -57,38 +57,8 @@ internal static class PlanFileEndpoints
     {
         var file = await PlanFile.ReadAsync(
             request, ["productId", "factor", "firstDay", "lastDay", "reason"], [], cancellation);
-        var told = file.Read(line => (Id: line.NeededText("productId"), Correction: new ToldCorrection
-        {
-            Factor = line.NeededFactor("factor"),
-            FirstDay = line.NeededDay("firstDay"),
-            LastDay = line.NeededDay("lastDay"),
-            Reason = line.NeededText("reason"),
-        })).ToArray();
-        string[] products = [.. told.Select(one => one.Value.Id).Distinct()];
-        var known = await corrections.ReadAsync(products, DateOnly.MinValue, cancellation);
-        var unknown = await sales.FindUnknownAsync(products, cancellation);
-        var now = clock.GetUtcNow();
-        foreach (var (line, (id, correction)) in told)
-        {
-            var same = known[id].FirstOrDefault(
-                one => one.FirstDay == correction.FirstDay && one.LastDay == correction.LastDay);
-            if (same?.Factor == correction.Factor && same.Reason == correction.Reason)
-            {
-                continue;
-            }
-
-            if (correction.ProblemOf(id, unknown, shop.DayOf(now)) is var (field, problem))
-            {
-                file.Refuse(line, field, problem);
-            }
-            else if (!await corrections.SaveAsync(
-                correction.As(same?.CorrectionId ?? Guid.CreateVersion7(), id, user.Identity?.Name ?? "unknown", now),
-                cancellation))
-            {
-                file.Refuse(line, "firstDay", ToldCorrection.Overlap);
-            }
-        }
-
+        await new CorrectionFile(file, corrections, sales, shop, clock).SaveAsync(
+            user.Identity?.Name ?? "unknown", cancellation);
         return await AnswerAsync(file, forecasts, cancellation);
     }
 
@@ -137,26 +107,7 @@ internal static class PlanFileEndpoints
         CancellationToken cancellation)
     {
         var file = await PlanFile.ReadAsync(request, ["productId", "firstDay", "price"], [], cancellation);
-        var digits = shop.MinorDigits;
-        var told = file.Read(line => (
-            Id: line.NeededText("productId"),
-            Day: line.NeededDay("firstDay"),
-            Price: new ToldPrice { Price = line.NeededMoney("price", digits) })).ToArray();
-        var known = await prices.ReadAsync([.. told.Select(one => one.Value.Id).Distinct()], cancellation);
-        var (right, now) = (new List<PlannedPrice>(), clock.GetUtcNow());
-        foreach (var (line, (id, day, price)) in told)
-        {
-            if (price.ProblemOf(known.GetValueOrDefault(id), day, shop.DayOf(now)) is var (field, problem))
-            {
-                file.Refuse(line, field, problem);
-            }
-            else
-            {
-                right.Add(price.As(id, day, user.Identity?.Name ?? "unknown", now));
-            }
-        }
-
-        await prices.PlanAsync(right, cancellation);
+        await new PriceFile(file, prices, shop, clock).SaveAsync(user.Identity?.Name ?? "unknown", cancellation);
         return await AnswerAsync(file, forecasts, cancellation);
     }
 

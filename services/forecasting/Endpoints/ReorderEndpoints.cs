@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Storage;
@@ -54,22 +53,7 @@ internal static class ReorderEndpoints
         }
 
         var rows = await proposals.ReadAsync(state, supplier, skip, ListQuery.MostRows(format, limit), cancellation);
-        return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Of(
-            "reorder-proposals",
-            rows,
-            ("supplier", row => row.Supplier),
-            ("product", row => row.ProductId),
-            ("name", row => row.Name),
-            ("quantity", row => row.OrderedQuantity ?? row.Quantity),
-            ("state", row => row.State),
-            ("stock", row => row.Stock),
-            ("underWay", row => row.UnderWay),
-            ("reorderPoint", row => row.ReorderPoint),
-            ("leadTimeDays", row => row.LeadTimeDays),
-            ("expectedAt", row => row.ExpectedAt?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)),
-            ("received", row => row.ReceivedQuantity),
-            ("id", row => row.ProposalId.ToString()),
-            ("reason", row => row.Reason));
+        return format == CsvFile.Json ? TypedResults.Ok(rows) : ReorderSheet.Of(rows);
     }
 
     private static async Task<Results<Ok<ReorderProposal>, NotFound, ValidationProblem, ProblemHttpResult>>

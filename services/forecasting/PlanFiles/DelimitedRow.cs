@@ -28,8 +28,7 @@ internal sealed record DelimitedRow(int Line, string[] Fields)
 
             if (!isQuoted && next is ('\n' or '\r'))
             {
-                fields.Add(CleanText.Clean(field.ToString()) ?? "");
-                field.Clear();
+                EndField(fields, field);
                 if (fields.Exists(value => value.Length > 0))
                 {
                     yield return new DelimitedRow(start, [.. fields]);
@@ -50,8 +49,7 @@ internal sealed record DelimitedRow(int Line, string[] Fields)
             }
             else if (next == separator && !isQuoted)
             {
-                fields.Add(CleanText.Clean(field.ToString()) ?? "");
-                field.Clear();
+                EndField(fields, field);
             }
             else
             {
@@ -59,5 +57,11 @@ internal sealed record DelimitedRow(int Line, string[] Fields)
                 field.Append(next);
             }
         }
+    }
+
+    private static void EndField(List<string> fields, StringBuilder field)
+    {
+        fields.Add(CleanText.Clean(field.ToString()) ?? "");
+        field.Clear();
     }
 }

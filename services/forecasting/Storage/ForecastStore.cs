@@ -13,40 +13,42 @@ namespace Ecom.Forecasting.Storage;
 /// <summary>Forecasts and the runs that make them: tables <c>forecasts</c> and <c>forecast_runs</c>.</summary>
 internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
 {
+    // A forecast takes the place of the one that its product had.
+    private const string Save = """
+        insert into forecasts (product_id, origin, method, point, low80, high80, low95, high95, backtests,
+            history_days, next28_days, safety_stock, reorder_point, order_up_to, lead_time_days,
+            service_level, units_set_aside, forecasted_at, run_id, price_ratios, total_low80, total_high80,
+            total_low95, total_high95, elasticity, elasticity_deviation, elasticity_own_share, expected_price,
+            list_ratios, total_errors, advertising, sold_until)
+        values (@ProductId, @Origin, @Method, @Point, @Low80, @High80, @Low95, @High95, @Backtests::jsonb,
+            @HistoryDays, @Next28Days, @SafetyStock, @ReorderPoint, @OrderUpTo, @LeadTimeDays,
+            @ServiceLevel, @UnitsSetAside, @ForecastedAt, @RunId, @PriceRatios, @TotalLow80, @TotalHigh80,
+            @TotalLow95, @TotalHigh95, @Elasticity, @ElasticityDeviation, @ElasticityOwnShare, @ExpectedPrice,
+            @ListRatios, @TotalErrors, @Advertising, @SoldUntil)
+        on conflict (product_id) do update
+        set origin = excluded.origin, method = excluded.method, point = excluded.point, low80 = excluded.low80,
+            high80 = excluded.high80, low95 = excluded.low95, high95 = excluded.high95,
+            backtests = excluded.backtests, history_days = excluded.history_days,
+            next28_days = excluded.next28_days, safety_stock = excluded.safety_stock,
+            reorder_point = excluded.reorder_point, order_up_to = excluded.order_up_to,
+            lead_time_days = excluded.lead_time_days, service_level = excluded.service_level,
+            units_set_aside = excluded.units_set_aside,
+            forecasted_at = excluded.forecasted_at, run_id = excluded.run_id,
+            price_ratios = excluded.price_ratios, total_low80 = excluded.total_low80,
+            total_high80 = excluded.total_high80, total_low95 = excluded.total_low95,
+            total_high95 = excluded.total_high95, elasticity = excluded.elasticity,
+            elasticity_deviation = excluded.elasticity_deviation,
+            elasticity_own_share = excluded.elasticity_own_share, expected_price = excluded.expected_price,
+            list_ratios = excluded.list_ratios, total_errors = excluded.total_errors,
+            advertising = excluded.advertising, sold_until = excluded.sold_until
+        """;
+
     static ForecastStore() => SqlMapper.AddTypeHandler(new BacktestsHandler());
 
     /// <summary>Saves a batch, moves the run's cursor and announces the demand, all or nothing.</summary>
     public async Task SaveAsync(
         long runId, IReadOnlyList<ProductForecast> forecasts, string cursor, CancellationToken cancellation)
     {
-        const string Save = """
-            insert into forecasts (product_id, origin, method, point, low80, high80, low95, high95, backtests,
-                history_days, next28_days, safety_stock, reorder_point, order_up_to, lead_time_days,
-                service_level, units_set_aside, forecasted_at, run_id, price_ratios, total_low80, total_high80,
-                total_low95, total_high95, elasticity, elasticity_deviation, elasticity_own_share, expected_price,
-                list_ratios, total_errors, advertising, sold_until)
-            values (@ProductId, @Origin, @Method, @Point, @Low80, @High80, @Low95, @High95, @Backtests::jsonb,
-                @HistoryDays, @Next28Days, @SafetyStock, @ReorderPoint, @OrderUpTo, @LeadTimeDays,
-                @ServiceLevel, @UnitsSetAside, @ForecastedAt, @RunId, @PriceRatios, @TotalLow80, @TotalHigh80,
-                @TotalLow95, @TotalHigh95, @Elasticity, @ElasticityDeviation, @ElasticityOwnShare, @ExpectedPrice,
-                @ListRatios, @TotalErrors, @Advertising, @SoldUntil)
-            on conflict (product_id) do update
-            set origin = excluded.origin, method = excluded.method, point = excluded.point, low80 = excluded.low80,
-                high80 = excluded.high80, low95 = excluded.low95, high95 = excluded.high95,
-                backtests = excluded.backtests, history_days = excluded.history_days,
-                next28_days = excluded.next28_days, safety_stock = excluded.safety_stock,
-                reorder_point = excluded.reorder_point, order_up_to = excluded.order_up_to,
-                lead_time_days = excluded.lead_time_days, service_level = excluded.service_level,
-                units_set_aside = excluded.units_set_aside,
-                forecasted_at = excluded.forecasted_at, run_id = excluded.run_id,
-                price_ratios = excluded.price_ratios, total_low80 = excluded.total_low80,
-                total_high80 = excluded.total_high80, total_low95 = excluded.total_low95,
-                total_high95 = excluded.total_high95, elasticity = excluded.elasticity,
-                elasticity_deviation = excluded.elasticity_deviation,
-                elasticity_own_share = excluded.elasticity_own_share, expected_price = excluded.expected_price,
-                list_ratios = excluded.list_ratios, total_errors = excluded.total_errors,
-                advertising = excluded.advertising, sold_until = excluded.sold_until
-            """;
         const string Progress = """
             update forecast_runs
             set state = 'running', product_cursor = @cursor, products = products + @Count

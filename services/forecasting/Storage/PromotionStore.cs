@@ -13,6 +13,18 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
              or starts_with(products.category, promotions.category || ' / '))
         """;
 
+    // Locks the table first, so that two promotions cannot take the same days at once.
+    private const string Save = """
+        lock table promotions in share row exclusive mode;
+        insert into promotions (promotion_id, name, category, products, first_day, last_day, discount, updated_at,
+            updated_by)
+        values (@PromotionId, @Name, @Category, @Products, @FirstDay, @LastDay, @Discount, @UpdatedAt, @UpdatedBy)
+        on conflict (promotion_id) do update
+        set name = excluded.name, category = excluded.category, products = excluded.products,
+            first_day = excluded.first_day, last_day = excluded.last_day, discount = excluded.discount,
+            updated_at = excluded.updated_at, updated_by = excluded.updated_by
+        """;
+
     /// <summary>Promotions that are not over on a day, by their first day.</summary>
     /// <param name="from">That day; null for all.</param>
     /// <param name="productId">Only those that cover this product; null for all.</param>
@@ -38,16 +50,6 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
     /// <returns>Why it cannot be; null if it is saved.</returns>
     public async Task<string?> SaveAsync(Promotion promotion, CancellationToken cancellation)
     {
-        const string Save = """
-            lock table promotions in share row exclusive mode;
-            insert into promotions (promotion_id, name, category, products, first_day, last_day, discount, updated_at,
-                updated_by)
-            values (@PromotionId, @Name, @Category, @Products, @FirstDay, @LastDay, @Discount, @UpdatedAt, @UpdatedBy)
-            on conflict (promotion_id) do update
-            set name = excluded.name, category = excluded.category, products = excluded.products,
-                first_day = excluded.first_day, last_day = excluded.last_day, discount = excluded.discount,
-                updated_at = excluded.updated_at, updated_by = excluded.updated_by
-            """;
         const string Covered = $"""
             select count(*) from products join promotions on promotion_id = @PromotionId and {Covers}
             """;

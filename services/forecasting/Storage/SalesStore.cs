@@ -18,6 +18,77 @@ internal sealed class SalesStore
 
     private const int MostOrders = 64;
 
+    // Sales of a page of products by day, with what was set aside.
+    private const string DailySales = $"""
+        with chosen as (
+            select distinct product_id from order_lines
+            left join products using (product_id)
+            where product_id > @after and day between @SoldSince and @To and {StockStore.OnSale}
+              and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
+            order by product_id
+            limit @count
+        ), lines as (
+            select product_id, day, units
+            from order_lines
+            join chosen using (product_id)
+            where day between @From and @To
+              and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
+        ), usual as (
+            select product_id, {Bulk} * case
+                when count(*) >= {FewOrders} then percentile_disc({UsualShare}) within group (order by units)
+                when count(*) > 1 then greatest(@UsualUnits, percentile_disc(0.5) within group (order by units))
+                else @UsualUnits end as most
+            from lines
+            group by product_id
+        ), daily as (
+            select product_id, day,
+                   coalesce(sum(units) filter (where units <= most), 0) as units,
+                   count(*) filter (where units <= most) as orders,
+                   coalesce(sum(units) filter (where units > most), 0) as set_aside
+            from lines
+            join usual using (product_id)
+            group by product_id, day
+        )
+        select product_id, array_agg(day order by day) as days, array_agg(units order by day) as units,
+               array_agg(orders order by day) as orders, sum(set_aside)::int as units_set_aside,
+               (select ((available_until - interval '1 microsecond') at time zone @zone)::date
+                from products where products.product_id = daily.product_id) as last_day
+        from daily
+        group by product_id
+        order by product_id
+        """;
+
+    // Stock follows at once, by these lines alone: a job puts right what comes late.
+    private const string AddLines = """
+        with added as (
+            insert into order_lines (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost,
+                coupon, imported_at)
+            select order_id, product_id, placed_at, day, units, revenue, list_revenue, cost, coupon,
+                   case when backfill then clock_timestamp() end
+            from unnest(
+                    @Orders, @Products, @Times, @Days, @Units, @Revenues, @ListRevenues, @Costs, @Coupons,
+                    @Backfill)
+                as line (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost, coupon, backfill)
+            order by order_id, product_id
+            on conflict (order_id, product_id) do nothing
+            returning order_id, product_id, placed_at, units, imported_at
+        ), sold as (
+            select product_id, sum(units) as units
+            from added join products using (product_id)
+            where imported_at is null and placed_at > told_at
+              and not exists (select from cancelled_orders c where c.order_id = added.order_id)
+            group by product_id
+        ), held as materialized (
+            select product_id, units from products join sold using (product_id)
+            where stock > 0
+            order by product_id
+            for no key update of products
+        )
+        update products set stock = greatest(stock - units, 0)
+        from held
+        where products.product_id = held.product_id
+        """;
+
     private readonly NpgsqlDataSource _database;
     private readonly Shop _shop;
     private readonly TimeProvider _clock;
@@ -127,47 +198,8 @@ internal sealed class SalesStore
         int count,
         CancellationToken cancellation)
     {
-        const string Sql = $"""
-            with chosen as (
-                select distinct product_id from order_lines
-                left join products using (product_id)
-                where product_id > @after and day between @SoldSince and @To and {StockStore.OnSale}
-                  and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
-                order by product_id
-                limit @count
-            ), lines as (
-                select product_id, day, units
-                from order_lines
-                join chosen using (product_id)
-                where day between @From and @To
-                  and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
-            ), usual as (
-                select product_id, {Bulk} * case
-                    when count(*) >= {FewOrders} then percentile_disc({UsualShare}) within group (order by units)
-                    when count(*) > 1 then greatest(@UsualUnits, percentile_disc(0.5) within group (order by units))
-                    else @UsualUnits end as most
-                from lines
-                group by product_id
-            ), daily as (
-                select product_id, day,
-                       coalesce(sum(units) filter (where units <= most), 0) as units,
-                       count(*) filter (where units <= most) as orders,
-                       coalesce(sum(units) filter (where units > most), 0) as set_aside
-                from lines
-                join usual using (product_id)
-                group by product_id, day
-            )
-            select product_id, array_agg(day order by day) as days, array_agg(units order by day) as units,
-                   array_agg(orders order by day) as orders, sum(set_aside)::int as units_set_aside,
-                   (select ((available_until - interval '1 microsecond') at time zone @zone)::date
-                    from products where products.product_id = daily.product_id) as last_day
-            from daily
-            group by product_id
-            order by product_id
-            """;
-
         return await _database.QueryAsync<ProductSales>(
-            Sql,
+            DailySales,
             new
             {
                 after,
@@ -184,40 +216,9 @@ internal sealed class SalesStore
 
     private async Task AddTogetherAsync(IReadOnlyList<OrderPlaced> orders, CancellationToken cancellation)
     {
-        // Stock follows at once, by these lines alone: a job puts right what comes late.
-        const string Sql = """
-            with added as (
-                insert into order_lines (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost,
-                    coupon, imported_at)
-                select order_id, product_id, placed_at, day, units, revenue, list_revenue, cost, coupon,
-                       case when backfill then clock_timestamp() end
-                from unnest(
-                        @Orders, @Products, @Times, @Days, @Units, @Revenues, @ListRevenues, @Costs, @Coupons,
-                        @Backfill)
-                    as line (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost, coupon, backfill)
-                order by order_id, product_id
-                on conflict (order_id, product_id) do nothing
-                returning order_id, product_id, placed_at, units, imported_at
-            ), sold as (
-                select product_id, sum(units) as units
-                from added join products using (product_id)
-                where imported_at is null and placed_at > told_at
-                  and not exists (select from cancelled_orders c where c.order_id = added.order_id)
-                group by product_id
-            ), held as materialized (
-                select product_id, units from products join sold using (product_id)
-                where stock > 0
-                order by product_id
-                for no key update of products
-            )
-            update products set stock = greatest(stock - units, 0)
-            from held
-            where products.product_id = held.product_id
-            """;
-
         var lines = orders.SelectMany(order => order.Lines.Select(line => (Order: order, Line: line))).ToArray();
         await _database.ExecuteAsync(
-            Sql,
+            AddLines,
             new
             {
                 Orders = lines.Select(one => one.Order.OrderId).ToArray(),

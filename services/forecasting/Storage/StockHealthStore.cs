@@ -9,6 +9,38 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
     // Stock for more days than this is too much.
     private const int MostDaysOfCover = 90;
 
+    // The state of each product on sale, and a page of those that are asked for.
+    private const string Judged = $"""
+        with {PurchaseOrderStore.Ordered}, known as (
+            select products.product_id, products.name, supplier, stock, coalesce(units, 0)::int as under_way,
+                   reorder_point, order_up_to, {ReorderStore.ComesInTime} as comes_in_time,
+                   coalesce(next28_days / nullif(least(28, cardinality(point)), 0), 0) as expected_per_day,
+                   greatest(out_at, case when stock <= 0 then (
+                       select max(placed_at) from order_lines
+                       where order_lines.product_id = products.product_id and day >= out_at::date) end) as out_at
+            from products
+            left join forecasts using (product_id)
+            left join supply using (product_id)
+            left join ordered using (product_id)
+            left join stock_outs on stock_outs.product_id = products.product_id and back_at is null
+            where stock is not null and {StockStore.OnSale} and (@supplier is null or supplier = @supplier)
+        ), judged as (
+            select *, stock / nullif(expected_per_day, 0) as days_of_cover,
+                   case when stock <= 0 then expected_per_day * extract(epoch from @now - out_at) / 86400.0 end
+                       as units_lost,
+                   case when expected_per_day = 0 then case when stock > 0 then 'unsold' else 'healthy' end
+                        when stock <= 0 then 'out_of_stock'
+                        when stock + under_way <= reorder_point and comes_in_time then 'low'
+                        when stock > greatest(order_up_to, expected_per_day * @MostDaysOfCover) then 'overstock'
+                        else 'healthy' end as state
+            from known
+        )
+        select * from judged
+        where @state is null or state = @state
+        order by array_position(@states, state), coalesce(units_lost, stock) desc, product_id
+        offset @skip limit @count
+        """;
+
     /// <summary>Every state, the one to look at first first.</summary>
     public static IReadOnlyList<string> States { get; } = ["out_of_stock", "low", "overstock", "unsold", "healthy"];
 
@@ -21,39 +53,8 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
     public async Task<IReadOnlyList<StockHealth>> ReadAsync(
         string? state, string? supplier, int skip, int count, CancellationToken cancellation)
     {
-        const string Sql = $"""
-            with {PurchaseOrderStore.Ordered}, known as (
-                select products.product_id, products.name, supplier, stock, coalesce(units, 0)::int as under_way,
-                       reorder_point, order_up_to, {ReorderStore.ComesInTime} as comes_in_time,
-                       coalesce(next28_days / nullif(least(28, cardinality(point)), 0), 0) as expected_per_day,
-                       greatest(out_at, case when stock <= 0 then (
-                           select max(placed_at) from order_lines
-                           where order_lines.product_id = products.product_id and day >= out_at::date) end) as out_at
-                from products
-                left join forecasts using (product_id)
-                left join supply using (product_id)
-                left join ordered using (product_id)
-                left join stock_outs on stock_outs.product_id = products.product_id and back_at is null
-                where stock is not null and {StockStore.OnSale} and (@supplier is null or supplier = @supplier)
-            ), judged as (
-                select *, stock / nullif(expected_per_day, 0) as days_of_cover,
-                       case when stock <= 0 then expected_per_day * extract(epoch from @now - out_at) / 86400.0 end
-                           as units_lost,
-                       case when expected_per_day = 0 then case when stock > 0 then 'unsold' else 'healthy' end
-                            when stock <= 0 then 'out_of_stock'
-                            when stock + under_way <= reorder_point and comes_in_time then 'low'
-                            when stock > greatest(order_up_to, expected_per_day * @MostDaysOfCover) then 'overstock'
-                            else 'healthy' end as state
-                from known
-            )
-            select * from judged
-            where @state is null or state = @state
-            order by array_position(@states, state), coalesce(units_lost, stock) desc, product_id
-            offset @skip limit @count
-            """;
-
         return await database.QueryAsync<StockHealth>(
-            Sql,
+            Judged,
             new
             {
                 state,

@@ -1,0 +1,48 @@
+using Ecom.Forecasting.PlanFiles;
+using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults;
+
+namespace Ecom.Forecasting.Endpoints;
+
+/// <summary>Corrections in a file, one in each line.</summary>
+internal sealed class CorrectionFile(
+    PlanFile file, CorrectionStore corrections, SalesStore sales, Shop shop, TimeProvider clock)
+{
+    /// <summary>Saves what can be, and refuses the other lines.</summary>
+    /// <param name="by">Client of the key that told them.</param>
+    /// <param name="cancellation">Stops the work.</param>
+    public async Task SaveAsync(string by, CancellationToken cancellation)
+    {
+        var told = file.Read(line => (Id: line.NeededText("productId"), Correction: new ToldCorrection
+        {
+            Factor = line.NeededFactor("factor"),
+            FirstDay = line.NeededDay("firstDay"),
+            LastDay = line.NeededDay("lastDay"),
+            Reason = line.NeededText("reason"),
+        })).ToArray();
+        string[] products = [.. told.Select(one => one.Value.Id).Distinct()];
+        var known = await corrections.ReadAsync(products, DateOnly.MinValue, cancellation);
+        var unknown = await sales.FindUnknownAsync(products, cancellation);
+        var now = clock.GetUtcNow();
+        foreach (var (line, (id, correction)) in told)
+        {
+            var same = known[id].FirstOrDefault(
+                one => one.FirstDay == correction.FirstDay && one.LastDay == correction.LastDay);
+            if (same?.Factor == correction.Factor && same.Reason == correction.Reason)
+            {
+                continue;
+            }
+
+            if (correction.ProblemOf(id, unknown, shop.DayOf(now)) is var (field, problem))
+            {
+                file.Refuse(line, field, problem);
+            }
+            else if (!await corrections.SaveAsync(
+                correction.As(same?.CorrectionId ?? Guid.CreateVersion7(), id, by, now),
+                cancellation))
+            {
+                file.Refuse(line, "firstDay", ToldCorrection.Overlap);
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+using Ecom.Forecasting.PlanFiles;
+using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults;
+
+namespace Ecom.Forecasting.Endpoints;
+
+/// <summary>Planned list prices in a file, one in each line.</summary>
+internal sealed class PriceFile(PlanFile file, PriceStore prices, Shop shop, TimeProvider clock)
+{
+    /// <summary>Saves what can be, and refuses the other lines.</summary>
+    /// <param name="by">Client of the key that told them.</param>
+    /// <param name="cancellation">Stops the work.</param>
+    public async Task SaveAsync(string by, CancellationToken cancellation)
+    {
+        var digits = shop.MinorDigits;
+        var told = file.Read(line => (
+            Id: line.NeededText("productId"),
+            Day: line.NeededDay("firstDay"),
+            Price: new ToldPrice { Price = line.NeededMoney("price", digits) })).ToArray();
+        var known = await prices.ReadAsync([.. told.Select(one => one.Value.Id).Distinct()], cancellation);
+        var (right, now) = (new List<PlannedPrice>(), clock.GetUtcNow());
+        foreach (var (line, (id, day, price)) in told)
+        {
+            if (price.ProblemOf(known.GetValueOrDefault(id), day, shop.DayOf(now)) is var (field, problem))
+            {
+                file.Refuse(line, field, problem);
+            }
+            else
+            {
+                right.Add(price.As(id, day, by, now));
+            }
+        }
+
+        await prices.PlanAsync(right, cancellation);
+    }
+}
