@@ -43,6 +43,26 @@ internal static class Composition
                     1, new KeyValuePair<string, object?>("ecom.profiling.result", result)),
             },
             services => services.GetRequiredService<IOptions<ProfilingOptions>>().Value.Webhooks);
+        AddStores(builder);
+        AddModelsAndJobs(builder);
+    }
+
+    public static void MapProfiling(this WebApplication app)
+    {
+        app.MapServiceDefaults();
+        app.MapProfiles();
+        app.MapExport();
+        app.MapRefresh();
+        app.MapRules();
+        app.MapReports();
+        app.MapPredictions();
+        app.MapAudiences();
+        app.MapControlGroups();
+        app.MapWebhooks();
+    }
+
+    private static void AddStores(WebApplicationBuilder builder)
+    {
         builder.Services.AddSingleton<NextProducts>();
         builder.Services.AddSingleton<CustomerHistory>();
         builder.Services.AddSingleton<ChangedCustomers>();
@@ -63,6 +83,10 @@ internal static class Composition
         builder.Services.AddSingleton<MovementStore>();
         builder.Services.AddSingleton<PredictionStore>();
         builder.Services.AddSingleton<ScoredCustomers>();
+    }
+
+    private static void AddModelsAndJobs(WebApplicationBuilder builder)
+    {
         builder.Services.AddSingleton<CustomerScores>();
         builder.Services.AddSingleton<ScoringPass>();
         builder.Services.AddSingleton<CurrentLifetimes>();
@@ -76,19 +100,5 @@ internal static class Composition
         builder.Services.AddHostedService(services => services.GetRequiredService<CurrentRules>());
         builder.Services.AddHostedService<ProfileJob>();
         builder.Services.AddHostedService<RuleJob>();
-    }
-
-    public static void MapProfiling(this WebApplication app)
-    {
-        app.MapServiceDefaults();
-        app.MapProfiles();
-        app.MapExport();
-        app.MapRefresh();
-        app.MapRules();
-        app.MapReports();
-        app.MapPredictions();
-        app.MapAudiences();
-        app.MapControlGroups();
-        app.MapWebhooks();
     }
 }

@@ -1,6 +1,5 @@
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
-using Ecom.Rules.Syntax;
 
 namespace Ecom.Profiling.Audiences;
 
@@ -20,11 +19,6 @@ internal enum Reach
 internal sealed class ConditionReach
 {
     private const int MostCombinations = 300_000;
-    private const double Large = 1e9;
-    private const string Another = "\u0001another";
-
-    // Countries that hardly any condition names.
-    private static readonly string[] _uninhabited = ["AQ", "BV", "HM"];
 
     private readonly CompiledRule _rule;
     private readonly (int Slot, bool IsText, double[] Numbers, string?[] Texts)[] _choices;
@@ -50,14 +44,14 @@ internal sealed class ConditionReach
         [
             .. rule.Features.Select(name => fields.All.First(field => field.Name == name)).Select(field => (
                 schema.Find(field.Name)!.Value.Slot, field.Type == RuleType.Text,
-                field.Type == RuleType.Text ? [] : NumbersOf(field),
-                field.Type == RuleType.Text ? TextsOf(field) : [])),
+                field.Type == RuleType.Text ? [] : ConditionValues.NumbersOf(rule, field),
+                field.Type == RuleType.Text ? ConditionValues.TextsOf(rule, field) : [])),
         ];
     }
 
     public static Reach Of(CustomerFields fields, CompiledRule rule)
     {
-        if (!rule.Parts.All(IsPlain))
+        if (!rule.Parts.All(ConditionValues.IsPlain))
         {
             return Reach.Some;
         }
@@ -73,16 +67,6 @@ internal sealed class ConditionReach
         search.Try(0);
         return search._holds ? search._fails ? Reach.Some : Reach.Everybody : Reach.Nobody;
     }
-
-    /// <summary>Numbers that a condition compares a field with: its answer changes nowhere else.</summary>
-    /// <returns>Null if it calculates or compares fields with each other.</returns>
-    public static IReadOnlyList<double>? LimitsOf(CompiledRule rule, string field) => rule.Parts.All(IsPlain)
-        ? [.. ConstantsFor(rule, field).OfType<NumberLiteral>().Select(number => number.Value)]
-        : null;
-
-    private static bool IsPlain(Expression part) =>
-        part is not (Arithmetic or Negation or Call { Function: not ("coalesce" or "is_missing") })
-        && ValuesIn(part).OfType<FeatureReference>().Count() <= 1;
 
     private void Try(int field)
     {
@@ -130,40 +114,4 @@ internal sealed class ConditionReach
     }
 
     private double? Value(int slot) => slot < 0 ? null : _numbers[slot];
-
-    private static IEnumerable<Expression> ConstantsFor(CompiledRule rule, string name) => rule.Parts
-        .Select(ValuesIn)
-        .Where(values => values.OfType<FeatureReference>().Any(feature => feature.Name == name))
-        .SelectMany(values => values);
-
-    private static Expression[] ValuesIn(Expression part) => part switch
-    {
-        Comparison comparison => [.. ValuesIn(comparison.Left), .. ValuesIn(comparison.Right)],
-        Membership membership => [.. ValuesIn(membership.Value), .. membership.Items ?? []],
-        Call call => [.. call.Arguments.SelectMany(ValuesIn)],
-        _ => [part],
-    };
-
-    private double[] NumbersOf(CustomerField field)
-    {
-        var constants = ConstantsFor(_rule, field.Name).OfType<NumberLiteral>().Select(number => number.Value)
-            .Append(0).Append(Large).Append(field.Lowest).Append(field.Highest)
-            .Where(double.IsFinite).Distinct().Order().ToArray();
-        var between = constants.Zip(constants.Skip(1), (one, next) => (one + next) / 2);
-        var tried = field.IsWhole
-            ? constants.SelectMany(at => new[] { Math.Ceiling(at) - 1, Math.Floor(at), Math.Floor(at) + 1 })
-            : constants.Concat(between).Prepend(constants[0] - 1).Append(constants[^1] + 1);
-        return
-        [
-            .. tried.Where(number => number >= field.Lowest && number <= field.Highest).Distinct(),
-            .. field.IsAlwaysKnown ? [] : new[] { double.NaN },
-        ];
-    }
-
-    private string?[] TextsOf(CustomerField field)
-    {
-        var constants = ConstantsFor(_rule, field.Name).OfType<TextLiteral>().Select(text => text.Value);
-        string[] others = [Another, "other", "mobile", .. _uninhabited];
-        return [.. constants.Concat(others).Where(field.Allows).Distinct(), null];
-    }
 }

@@ -80,7 +80,7 @@ internal sealed class FollowedAudiences
     // Of "> 60" it is the 61st day, of ">= 60" the 60th.
     private static int[]? DaysOf(CustomerField field, CompiledRule[] rules)
     {
-        var limits = Array.ConvertAll(rules, rule => ConditionReach.LimitsOf(rule, field.Name));
+        var limits = Array.ConvertAll(rules, rule => ConditionValues.LimitsOf(rule, field.Name));
         return limits.Contains(null) ? null :
         [
             .. limits.SelectMany(some => some!)

@@ -24,24 +24,8 @@ internal sealed record AudienceRequest
     /// <summary>What is wrong, by field; empty if nothing.</summary>
     public Dictionary<string, string[]> Problems(CustomerFields fields, bool needsName, out CheckedCondition? right)
     {
-        var problems = new Dictionary<string, string[]>();
-        if (needsName && CleanText.Clean(Name) is not { Length: <= CleanText.LongestId })
-        {
-            problems["name"] = ["Give it a name of 1 to 100 characters."];
-        }
-
         var purpose = CleanText.Clean(Purpose)?.ToLowerInvariant();
-        if (purpose is not { Length: <= CleanText.LongestId })
-        {
-            problems["purpose"] =
-                ["Say what you contact its members for, such as \"marketing\": only those who consented to it are in."];
-        }
-
-        if (ControlShare is not (>= 0 and <= 0.5))
-        {
-            problems["controlShare"] = ["Must be 0 to 0.5, such as 0.1 for a tenth of the members."];
-        }
-
+        var problems = ProblemsBesideCondition(needsName, purpose);
         right = null;
         var condition = Condition ?? "";
         if (!fields.Language.TryCompile(condition, out var rule, out var wrong))
@@ -72,6 +56,28 @@ internal sealed record AudienceRequest
 
         right = problems.Count == 0
             ? new CheckedCondition(purpose!, condition, rule, reach == Reach.Everybody) : null;
+        return problems;
+    }
+
+    private Dictionary<string, string[]> ProblemsBesideCondition(bool needsName, string? purpose)
+    {
+        var problems = new Dictionary<string, string[]>();
+        if (needsName && CleanText.Clean(Name) is not { Length: <= CleanText.LongestId })
+        {
+            problems["name"] = ["Give it a name of 1 to 100 characters."];
+        }
+
+        if (purpose is not { Length: <= CleanText.LongestId })
+        {
+            problems["purpose"] =
+                ["Say what you contact its members for, such as \"marketing\": only those who consented to it are in."];
+        }
+
+        if (ControlShare is not (>= 0 and <= 0.5))
+        {
+            problems["controlShare"] = ["Must be 0 to 0.5, such as 0.1 for a tenth of the members."];
+        }
+
         return problems;
     }
 }

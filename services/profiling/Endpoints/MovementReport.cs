@@ -51,18 +51,20 @@ internal static class MovementReport
             times[move.Period], times[move.Period + 1], move.From, move.To, move.Customers))];
         return format switch
         {
-            CsvFile.Csv => CsvFile.Of(
-                "movements",
-                rows,
-                ("start", row => row.Start),
-                ("end", row => row.End),
-                ("from", row => row.From ?? ""),
-                ("to", row => row.To),
-                ("customers", row => row.Customers)),
+            CsvFile.Csv => Sheet(rows),
             Svg => TypedResults.Text(Draw(rows, served.Model.Segments, days), "image/svg+xml"),
             _ => TypedResults.Ok<IReadOnlyList<SegmentMovement>>(rows),
         };
     }
+
+    private static FileContentHttpResult Sheet(SegmentMovement[] rows) => CsvFile.Of(
+        "movements",
+        rows,
+        ("start", row => row.Start),
+        ("end", row => row.End),
+        ("from", row => row.From ?? ""),
+        ("to", row => row.To),
+        ("customers", row => row.Customers));
 
     // All periods together.
     private static string Draw(IReadOnlyList<SegmentMovement> rows, IReadOnlyList<Segment> all, int days)

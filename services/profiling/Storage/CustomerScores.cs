@@ -36,7 +36,7 @@ internal sealed class CustomerScores(
         }
 
         var since = PredictionStore.SinceOf(now);
-        var pasts = (await PredictionStore.ReadPastsAsync(connection, customerIds, since, cancellation)).ToArray();
+        var pasts = (await CustomerPasts.ReadAsync(connection, customerIds, since, cancellation)).ToArray();
         var scored = new ScoredCustomer?[pasts.Length];
         Parallel.For(
             0,

@@ -74,6 +74,26 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
         where coalesce(liking.customer_id, bought.customer_id, habits.customer_id) is not null
         """;
 
+    // What is said of a product adds to what was said before.
+    private const string Touched = """
+        insert into touched_products (owner, product_id, weight)
+        select owner, product_id, weight from unnest($1, $2, $3) as touched (owner, product_id, weight)
+        order by owner, product_id
+        on conflict (owner, product_id) do update set weight = touched_products.weight + excluded.weight
+        """;
+
+    // What is done in an hour adds to what was done in it before.
+    private const string Active = """
+        insert into active_hours (owner, hour, views, carts, searches, device)
+        select owner, hour, views, carts, searches, device
+        from unnest($1, $2, $3, $4, $5, $6) as active (owner, hour, views, carts, searches, device)
+        order by owner, hour
+        on conflict (owner, hour) do update
+        set views = active_hours.views + excluded.views, carts = active_hours.carts + excluded.carts,
+            searches = active_hours.searches + excluded.searches,
+            device = coalesce(excluded.device, active_hours.device)
+        """;
+
     private const int DaysActive = 100;
     private const double LeastWeight = 0.005;
 
@@ -82,23 +102,6 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
     /// <summary>Adds to a batch what visits say, of customers and browsers that are not erased.</summary>
     public static void Add(NpgsqlBatch batch, IEnumerable<Interaction> visits)
     {
-        const string Touched = """
-            insert into touched_products (owner, product_id, weight)
-            select owner, product_id, weight from unnest($1, $2, $3) as touched (owner, product_id, weight)
-            order by owner, product_id
-            on conflict (owner, product_id) do update set weight = touched_products.weight + excluded.weight
-            """;
-        const string Active = """
-            insert into active_hours (owner, hour, views, carts, searches, device)
-            select owner, hour, views, carts, searches, device
-            from unnest($1, $2, $3, $4, $5, $6) as active (owner, hour, views, carts, searches, device)
-            order by owner, hour
-            on conflict (owner, hour) do update
-            set views = active_hours.views + excluded.views, carts = active_hours.carts + excluded.carts,
-                searches = active_hours.searches + excluded.searches,
-                device = coalesce(excluded.device, active_hours.device)
-            """;
-
         (string Owner, Interaction Did)[] all =
         [
             .. visits.Select(did => (Owner.Of(did.CustomerId, did.AnonymousId)!.Value.Key, did)),

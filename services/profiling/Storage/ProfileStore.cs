@@ -71,32 +71,10 @@ internal sealed class ProfileStore(
         Func<IReadOnlyList<ProfileChange>, IEnumerable<object>> announce,
         CancellationToken cancellation)
     {
-        // As text, so that an index finds the few that are due among all that an import or visits have changed.
-        var marks = due switch
-        {
-            DueMarks.News => "imported_at is null and not visit and (live or consent or by_clock)",
-            DueMarks.NewsAndVisits => "imported_at is null and (live or visit or consent or by_clock)",
-            DueMarks.AllButVisits => "(imported_at is not null or not visit)",
-            _ => "imported_at is null and not visit",
-        };
-        var take = $"""
-            with taken as (
-                delete from changed_customers
-                where customer_id = any(array(
-                    select distinct customer_id from changed_customers
-                    where {marks} and customer_id > @after
-                    order by customer_id limit @count))
-                returning customer_id, live, visit, consent, imported_at
-            )
-            select customer_id, bool_or(live) as is_live, bool_or(visit) as is_visit, bool_or(consent) as is_consent,
-                   bool_and(imported_at is not null) as is_imported
-            from taken group by customer_id order by customer_id
-            """;
-
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(
             IsolationLevel.RepeatableRead, cancellation);
-        var taken = await connection.QueryAsync<ProfileCause>(take, new { after, count }, cancellation);
+        var taken = await connection.QueryAsync<ProfileCause>(TakeOf(due), new { after, count }, cancellation);
         if (taken.Count == 0)
         {
             return [];
@@ -113,7 +91,7 @@ internal sealed class ProfileStore(
         {
             Predictions = scored.GetValueOrDefault(change.After.CustomerId),
         })]);
-        await SaveSegmentsAsync(connection, changes, cancellation);
+        await SegmentTable.SaveAsync(connection, changes, cancellation);
         var moves = await audiences.FollowAsync(connection, changes, cancellation);
         var messages = announce(changes).Select(message => new OutboxMessage(Guid.CreateVersion7(), message));
         await outbox.AddAsync(connection, [.. messages, .. moves], cancellation);
@@ -121,87 +99,29 @@ internal sealed class ProfileStore(
         return [.. causes.Keys];
     }
 
-    private static async Task SaveSegmentsAsync(
-        NpgsqlConnection connection, IReadOnlyCollection<ProfileChange> changes, CancellationToken cancellation)
+    // The statement that takes the marks of a batch, and tells why each profile is due.
+    private static string TakeOf(DueMarks due)
     {
-        const string Sql = """
-            insert into customer_segments (customer_id, segment, segment_version, segment_since)
-            select * from unnest(@Customers, @Segments, @Versions, @Since)
-            on conflict (customer_id) do update
-            set segment = excluded.segment, segment_version = excluded.segment_version,
-                segment_since = excluded.segment_since
+        // As text, so that an index finds the few that are due among all that an import or visits have changed.
+        var marks = due switch
+        {
+            DueMarks.News => "imported_at is null and not visit and (live or consent or by_clock)",
+            DueMarks.NewsAndVisits => "imported_at is null and (live or visit or consent or by_clock)",
+            DueMarks.AllButVisits => "(imported_at is not null or not visit)",
+            _ => "imported_at is null and not visit",
+        };
+        return $"""
+            with taken as (
+                delete from changed_customers
+                where customer_id = any(array(
+                    select distinct customer_id from changed_customers
+                    where {marks} and customer_id > @after
+                    order by customer_id limit @count))
+                returning customer_id, live, visit, consent, imported_at
+            )
+            select customer_id, bool_or(live) as is_live, bool_or(visit) as is_visit, bool_or(consent) as is_consent,
+                   bool_and(imported_at is not null) as is_imported
+            from taken group by customer_id order by customer_id
             """;
-        const string Leave = "delete from customer_segments where customer_id = any(@gone)";
-
-        var gone = changes.Where(change => change is { Before.Segment: not null, After.Segment: null })
-            .Select(change => change.After.CustomerId).ToArray();
-        if (gone.Length > 0)
-        {
-            await connection.ExecuteAsync(Leave, new { gone }, cancellation);
-        }
-
-        var moved = changes
-            .Where(change => change.After.Segment is not null
-                && (change.Before.Segment, change.Before.SegmentVersion)
-                    != (change.After.Segment, change.After.SegmentVersion))
-            .Select(change => change.After)
-            .ToArray();
-        if (moved.Length > 0)
-        {
-            await connection.ExecuteAsync(
-                Sql,
-                new
-                {
-                    Customers = moved.Select(profile => profile.CustomerId).ToArray(),
-                    Segments = moved.Select(profile => profile.Segment).ToArray(),
-                    Versions = moved.Select(profile => profile.SegmentVersion).ToArray(),
-                    Since = moved.Select(profile => profile.SegmentSince).ToArray(),
-                },
-                cancellation);
-        }
     }
-}
-
-/// <summary>Which marks make a profile due.</summary>
-internal enum DueMarks
-{
-    /// <summary>What customers did or did not do, but for visits; and not what concerns all.</summary>
-    News,
-
-    /// <summary>The same with visits.</summary>
-    NewsAndVisits,
-
-    /// <summary>All but visits and imports.</summary>
-    AllButVisitsAndImports,
-
-    /// <summary>All but visits that were no import.</summary>
-    AllButVisits,
-}
-
-/// <summary>A profile before and after an update.</summary>
-/// <param name="Before">Before, with the segment of then.</param>
-/// <param name="After">After.</param>
-/// <param name="Cause">Why it was updated.</param>
-internal sealed record ProfileChange(CustomerProfile Before, CustomerProfile After, ProfileCause Cause)
-{
-    /// <summary>Whether something happened in the shop that others may act on.</summary>
-    public bool IsLive => Cause.IsLive;
-}
-
-/// <summary>Why a profile is updated; none of these if time went by, or the segmentation changed.</summary>
-internal sealed record ProfileCause
-{
-    public required string CustomerId { get; init; }
-
-    /// <summary>Whether something happened in the shop that others may act on.</summary>
-    public bool IsLive { get; init; }
-
-    /// <summary>Whether there was a visit.</summary>
-    public bool IsVisit { get; init; }
-
-    /// <summary>Whether the customer consented to something again.</summary>
-    public bool IsConsent { get; init; }
-
-    /// <summary>Whether there was nothing but imported history.</summary>
-    public bool IsImported { get; init; }
 }

@@ -1,0 +1,63 @@
+using Ecom.Rules.Evaluation;
+using Ecom.Rules.Syntax;
+
+namespace Ecom.Profiling.Audiences;
+
+/// <summary>The values of a field at which the answer of a condition can change.</summary>
+internal static class ConditionValues
+{
+    private const double Large = 1e9;
+    private const string Another = "\u0001another";
+
+    // Countries that hardly any condition names.
+    private static readonly string[] _uninhabited = ["AQ", "BV", "HM"];
+
+    /// <summary>Numbers that a condition compares a field with: its answer changes nowhere else.</summary>
+    /// <returns>Null if it calculates or compares fields with each other.</returns>
+    public static IReadOnlyList<double>? LimitsOf(CompiledRule rule, string field) => rule.Parts.All(IsPlain)
+        ? [.. ConstantsFor(rule, field).OfType<NumberLiteral>().Select(number => number.Value)]
+        : null;
+
+    /// <summary>Whether a part of a condition calculates nothing and names at most one field.</summary>
+    public static bool IsPlain(Expression part) =>
+        part is not (Arithmetic or Negation or Call { Function: not ("coalesce" or "is_missing") })
+        && ValuesIn(part).OfType<FeatureReference>().Count() <= 1;
+
+    /// <summary>The numbers to try for a field: the constants and their neighbours.</summary>
+    public static double[] NumbersOf(CompiledRule rule, CustomerField field)
+    {
+        var constants = ConstantsFor(rule, field.Name).OfType<NumberLiteral>().Select(number => number.Value)
+            .Append(0).Append(Large).Append(field.Lowest).Append(field.Highest)
+            .Where(double.IsFinite).Distinct().Order().ToArray();
+        var between = constants.Zip(constants.Skip(1), (one, next) => (one + next) / 2);
+        var tried = field.IsWhole
+            ? constants.SelectMany(at => new[] { Math.Ceiling(at) - 1, Math.Floor(at), Math.Floor(at) + 1 })
+            : constants.Concat(between).Prepend(constants[0] - 1).Append(constants[^1] + 1);
+        return
+        [
+            .. tried.Where(number => number >= field.Lowest && number <= field.Highest).Distinct(),
+            .. field.IsAlwaysKnown ? [] : new[] { double.NaN },
+        ];
+    }
+
+    /// <summary>The texts to try for a field: the constants, some others, and none.</summary>
+    public static string?[] TextsOf(CompiledRule rule, CustomerField field)
+    {
+        var constants = ConstantsFor(rule, field.Name).OfType<TextLiteral>().Select(text => text.Value);
+        string[] others = [Another, "other", "mobile", .. _uninhabited];
+        return [.. constants.Concat(others).Where(field.Allows).Distinct(), null];
+    }
+
+    private static IEnumerable<Expression> ConstantsFor(CompiledRule rule, string name) => rule.Parts
+        .Select(ValuesIn)
+        .Where(values => values.OfType<FeatureReference>().Any(feature => feature.Name == name))
+        .SelectMany(values => values);
+
+    private static Expression[] ValuesIn(Expression part) => part switch
+    {
+        Comparison comparison => [.. ValuesIn(comparison.Left), .. ValuesIn(comparison.Right)],
+        Membership membership => [.. ValuesIn(membership.Value), .. membership.Items ?? []],
+        Call call => [.. call.Arguments.SelectMany(ValuesIn)],
+        _ => [part],
+    };
+}

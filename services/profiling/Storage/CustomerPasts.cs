@@ -1,0 +1,97 @@
+using System.Runtime.InteropServices;
+using Ecom.Algorithms.Customers;
+using Npgsql;
+
+namespace Ecom.Profiling.Storage;
+
+/// <summary>Reads the orders and visits that customers are scored by.</summary>
+internal static class CustomerPasts
+{
+    // By customer, so that the rows of each follow each other.
+    private const string Orders = """
+        select own.customer_id, (date_part('epoch', own.placed_at) * 1000)::bigint,
+               greatest(0, own.spent - coalesce(back.amount, 0))::float8, cardinality(own.products)
+        from customer_orders own
+        left join (
+            select customer_id, order_id, sum(amount) as amount from customer_refunds
+            where customer_id = any($1) group by customer_id, order_id
+        ) back using (customer_id, order_id)
+        where own.customer_id = any($1) and not exists (
+            select from consents n
+            where n.customer_id = own.customer_id and n.purpose = 'profiling' and not n.granted)
+        order by own.customer_id, own.placed_at, own.order_id
+        """;
+
+    /// <summary>
+    /// Customers' orders that were not cancelled, the oldest first, less what was sent back; nobody without any, and
+    /// nobody who withdrew "profiling"; with visits since an instant.
+    /// </summary>
+    public static async Task<IReadOnlyDictionary<string, CustomerPast>> ReadAsync(
+        NpgsqlConnection connection,
+        IReadOnlyCollection<string> customerIds,
+        DateTimeOffset since,
+        CancellationToken cancellation)
+    {
+        var visits = await ReadVisitsAsync(connection, customerIds, since, cancellation);
+        var found = new Dictionary<string, CustomerPast>(customerIds.Count);
+        var (customer, orders) = ("", new List<CustomerOrder>());
+        await using var command = new NpgsqlCommand(Orders, connection);
+        command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = [.. customerIds] });
+        await using var row = await command.ExecuteReaderAsync(cancellation);
+        while (await row.ReadAsync(cancellation))
+        {
+            var own = row.GetString(0);
+            if (own != customer)
+            {
+                End();
+                customer = own;
+            }
+
+            var lines = row.GetInt32(3);
+            orders.Add(new CustomerOrder(row.GetInt64(1), row.GetDouble(2), lines, lines));
+        }
+
+        End();
+        return found;
+
+        void End()
+        {
+            if (orders.Count > 0)
+            {
+                found.Add(customer, new CustomerPast([.. orders], visits.GetValueOrDefault(customer, [])));
+                orders.Clear();
+            }
+        }
+    }
+
+    private static async Task<Dictionary<string, CustomerVisit[]>> ReadVisitsAsync(
+        NpgsqlConnection connection,
+        IReadOnlyCollection<string> customerIds,
+        DateTimeOffset since,
+        CancellationToken cancellation)
+    {
+        const string Sql = """
+            select customer_id, (date_part('epoch', hour) * 1000)::bigint, views, carts, searches
+            from (
+                select customer_id, 'c:' || customer_id as owner from unnest($1) as customer_id
+                union all
+                select customer_id, 'b:' || anonymous_id from customer_browsers where customer_id = any($1)
+            ) owners
+            join active_hours using (owner) where hour > $2
+            """;
+
+        var visits = new Dictionary<string, List<CustomerVisit>>();
+        await using var command = new NpgsqlCommand(Sql, connection);
+        command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = [.. customerIds] });
+        command.Parameters.Add(new NpgsqlParameter<DateTime> { TypedValue = since.UtcDateTime });
+        await using var row = await command.ExecuteReaderAsync(cancellation);
+        while (await row.ReadAsync(cancellation))
+        {
+            ref var own = ref CollectionsMarshal.GetValueRefOrAddDefault(visits, row.GetString(0), out _);
+            var hour = row.GetInt64(1);
+            (own ??= []).Add(new CustomerVisit(hour, hour, row.GetInt32(2), row.GetInt32(3), row.GetInt32(4)));
+        }
+
+        return visits.ToDictionary(own => own.Key, own => own.Value.ToArray());
+    }
+}
