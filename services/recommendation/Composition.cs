@@ -35,6 +35,26 @@ internal static class Composition
         builder.Services.AddOptions<RecommendationOptions>()
             .BindConfiguration(RecommendationOptions.Section).ValidateDataAnnotations().ValidateOnStart();
 
+        AddAnswering(builder);
+        AddMeasuringAndJobs(builder);
+    }
+
+    public static void MapRecommendation(this WebApplication app)
+    {
+        app.MapServiceDefaults();
+        app.MapRecommendations();
+        app.MapFeedback();
+        app.MapRatings();
+        app.MapPlacements();
+        app.MapRules();
+        app.MapEstimates();
+        app.MapExperiments();
+        app.MapMetrics();
+        app.MapGenerations();
+    }
+
+    private static void AddAnswering(WebApplicationBuilder builder)
+    {
         builder.Services.AddSingleton<VisitorStore>();
         builder.Services.AddSingleton<BrowserLinks>();
         builder.Services.AddSingleton<CatalogueStore>();
@@ -62,6 +82,10 @@ internal static class Composition
         builder.Services.AddSingleton<AlikeLists>();
         AddHosted<Reactions>(builder);
         AddHosted<ServedAnswers>(builder);
+    }
+
+    private static void AddMeasuringAndJobs(WebApplicationBuilder builder)
+    {
         builder.Services.AddSingleton<OutcomeStore>();
         builder.Services.AddSingleton<ExperimentStore>();
         builder.Services.AddSingleton<ExposureStore>();
@@ -77,20 +101,6 @@ internal static class Composition
         builder.Services.AddHostedService<TogetherJob>();
         builder.Services.AddHostedService<RefreshJob>();
         builder.Services.AddHostedService<ImportJob>();
-    }
-
-    public static void MapRecommendation(this WebApplication app)
-    {
-        app.MapServiceDefaults();
-        app.MapRecommendations();
-        app.MapFeedback();
-        app.MapRatings();
-        app.MapPlacements();
-        app.MapRules();
-        app.MapEstimates();
-        app.MapExperiments();
-        app.MapMetrics();
-        app.MapGenerations();
     }
 
     private static void AddHosted<T>(WebApplicationBuilder builder)

@@ -47,6 +47,30 @@ internal static class EstimateEndpoints
         }
 
         var now = clock.GetUtcNow();
+        var judged = await ReadJudgedAsync(rules, question, now, errors, cancellation);
+        if (errors.Count > 0)
+        {
+            return TypedResults.ValidationProblem(errors);
+        }
+
+        var found = OffPolicyEstimation.Of(
+            await samples.ReadAsync([name], now - SampleStore.Kept, MostSamples, cancellation),
+            placement,
+            question.Settings?.ToPlacement(name, placement.Version) ?? placement,
+            RuleSet.Of(judged.DistinctBy(rule => rule.Number), name, catalogue.Shelf),
+            catalogue,
+            now);
+        return found.Refusal is null ? TypedResults.Ok(found) : TooLittle(found);
+    }
+
+    // The rules that hold now and those that the question adds; one that does not exist is an error.
+    private static async Task<List<Rule>> ReadJudgedAsync(
+        RuleStore rules,
+        EstimateQuestion question,
+        DateTimeOffset now,
+        Dictionary<string, string[]> errors,
+        CancellationToken cancellation)
+    {
         var judged = (await rules.ReadActiveAsync(cancellation)).Where(rule => rule.HoldsAt(now)).ToList();
         foreach (var (index, number) in question.Rules.Index())
         {
@@ -60,26 +84,14 @@ internal static class EstimateEndpoints
             }
         }
 
-        if (errors.Count > 0)
-        {
-            return TypedResults.ValidationProblem(errors);
-        }
-
-        var found = OffPolicyEstimation.Of(
-            await samples.ReadAsync([name], now - SampleStore.Kept, MostSamples, cancellation),
-            placement,
-            question.Settings?.ToPlacement(name, placement.Version) ?? placement,
-            RuleSet.Of(judged.DistinctBy(rule => rule.Number), name, catalogue.Shelf),
-            catalogue,
-            now);
-        return found.Refusal is null
-            ? TypedResults.Ok(found)
-            : TypedResults.Problem(
-                title: "The log says too little",
-                detail: found.Refusal,
-                statusCode: StatusCodes.Status422UnprocessableEntity,
-                extensions: new Dictionary<string, object?> { ["estimate"] = found });
+        return judged;
     }
+
+    private static ProblemHttpResult TooLittle(OffPolicyEstimation found) => TypedResults.Problem(
+        title: "The log says too little",
+        detail: found.Refusal,
+        statusCode: StatusCodes.Status422UnprocessableEntity,
+        extensions: new Dictionary<string, object?> { ["estimate"] = found });
 }
 
 /// <summary>What is to be judged.</summary>

@@ -60,6 +60,22 @@ internal sealed record ExperimentPlan
             errors["metric"] = [$"One of: {string.Join(", ", VisitorMetrics.Names)}."];
         }
 
+        CheckArms(errors, longestAnswer);
+        foreach (var (index, rail) in GuardRails.Index())
+        {
+            if (!GuardRail.Names.Contains(rail.Metric))
+            {
+                errors[$"guardRails[{index}].metric"] = [$"One of: {string.Join(", ", GuardRail.Names)}."];
+            }
+
+            errors.CheckRange($"guardRails[{index}].tolerance", rail.Tolerance, 0, 1e9);
+        }
+
+        return errors;
+    }
+
+    private void CheckArms(Dictionary<string, string[]> errors, int longestAnswer)
+    {
         if (Arms.Count is < 2 or > MostArms)
         {
             errors["arms"] = [$"2 to {MostArms} arms, the control first."];
@@ -84,17 +100,5 @@ internal sealed record ExperimentPlan
                 errors[$"arms[{index}].settings.{path}"] = reasons;
             }
         }
-
-        foreach (var (index, rail) in GuardRails.Index())
-        {
-            if (!GuardRail.Names.Contains(rail.Metric))
-            {
-                errors[$"guardRails[{index}].metric"] = [$"One of: {string.Join(", ", GuardRail.Names)}."];
-            }
-
-            errors.CheckRange($"guardRails[{index}].tolerance", rail.Tolerance, 0, 1e9);
-        }
-
-        return errors;
     }
 }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Threading.Channels;
 using Ecom.Recommendation.Lists;
@@ -27,31 +26,19 @@ internal sealed partial class Reactions(
 {
     private const int AtOnce = 128;
     private const int Crowd = 2 * AtOnce;
-    private const int MostWaiting = 50_000;
     private static readonly TimeSpan _afterFailure = TimeSpan.FromSeconds(1);
 
     // A visitor without any history is asked for again after this.
     private static readonly TimeSpan _strangerLifetime = TimeSpan.FromMinutes(5);
 
-    private readonly ConcurrentDictionary<string, long> _waiting = new(StringComparer.Ordinal);
+    private readonly WaitingVisitors _waiting = new();
     private readonly Channel<bool> _wake = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
     /// <summary>Asks for new lists for visitors, soon; returns at once.</summary>
     public void Touch(IEnumerable<string> touched)
     {
-        var now = Stopwatch.GetTimestamp();
-        foreach (var visitor in touched)
-        {
-            if (_waiting.Count >= MostWaiting)
-            {
-                Telemetry.ReactionsDropped.Add(1);
-                continue;
-            }
-
-            _waiting.TryAdd(visitor, now);
-        }
-
+        _waiting.Add(touched);
         _wake.Writer.TryWrite(true);
     }
 
@@ -112,7 +99,7 @@ internal sealed partial class Reactions(
     {
         await foreach (var _ in _wake.Reader.ReadAllAsync(stoppingToken))
         {
-            while (TakeSome() is { Count: > 0 } taken)
+            while (_waiting.Take(AtOnce) is { Count: > 0 } taken)
             {
                 var started = Stopwatch.GetTimestamp();
                 try
@@ -137,25 +124,6 @@ internal sealed partial class Reactions(
     }
 
     private DateTimeOffset SeenSince => clock.GetUtcNow() - options.Value.SessionLifetime;
-
-    private Dictionary<string, long> TakeSome()
-    {
-        var taken = new Dictionary<string, long>(AtOnce, StringComparer.Ordinal);
-        foreach (var (visitor, _) in _waiting)
-        {
-            if (_waiting.TryRemove(visitor, out var since))
-            {
-                taken[visitor] = since;
-            }
-
-            if (taken.Count == AtOnce)
-            {
-                break;
-            }
-        }
-
-        return taken;
-    }
 
     private static void Report(IEnumerable<long> waitedSince)
     {

@@ -40,11 +40,7 @@ internal sealed record RuleSimulation
         DateTimeOffset now)
     {
         var others = active.Where(one => one.Number != rule.Number && one.HoldsAt(now)).ToArray();
-        var sets = samples.Select(sample => sample.Placement).Distinct().ToDictionary(
-            placement => placement,
-            placement => (
-                Without: RuleSet.Of(others, placement, catalogue.Shelf),
-                With: RuleSet.Of([.. others, rule], placement, catalogue.Shelf)));
+        var sets = SetsByPlacement(rule, others, samples, catalogue);
         var (gained, lost) = (new Dictionary<string, int>(), new Dictionary<string, int>());
         var examples = new List<RuleExample>();
         var (changed, clicksLost) = (0, 0);
@@ -63,13 +59,7 @@ internal sealed record RuleSimulation
             clicksLost += sample.Clicked.Intersect(before).Except(after).Count();
             if (examples.Count < MostExamples)
             {
-                examples.Add(new RuleExample
-                {
-                    RecommendationId = sample.AnswerId,
-                    Placement = sample.Placement,
-                    Before = before,
-                    After = after,
-                });
+                examples.Add(ExampleOf(sample, before, after));
             }
         }
 
@@ -97,6 +87,22 @@ internal sealed record RuleSimulation
         var placed = rules.Arrange(candidates, sample.IsKnown, now, places);
         return [.. places.Take(placed).Select(at => candidates[at].ProductId)];
     }
+
+    private static Dictionary<string, (RuleSet Without, RuleSet With)> SetsByPlacement(
+        Rule rule, Rule[] others, IReadOnlyList<AnswerSample> samples, Catalogue catalogue) =>
+        samples.Select(sample => sample.Placement).Distinct().ToDictionary(
+            placement => placement,
+            placement => (
+                Without: RuleSet.Of(others, placement, catalogue.Shelf),
+                With: RuleSet.Of([.. others, rule], placement, catalogue.Shelf)));
+
+    private static RuleExample ExampleOf(AnswerSample sample, string[] before, string[] after) => new()
+    {
+        RecommendationId = sample.AnswerId,
+        Placement = sample.Placement,
+        Before = before,
+        After = after,
+    };
 
     private static void Add(Dictionary<string, int> counts, IEnumerable<string> products)
     {

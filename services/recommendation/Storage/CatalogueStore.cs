@@ -13,34 +13,34 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
     private const string IsNews =
         "(excluded.stock is distinct from products.stock or @StockToldAt > products.told_at)";
 
+    // Locked first, so that what orders took meanwhile is seen.
+    private const string Upsert = $"""
+        select from products where product_id = @ProductId for update;
+        insert into products (
+            product_id, version, name, brand, category, price, currency, stock, active,
+            available_from, available_until, attributes, told_at, left_over)
+        values (@ProductId, @Version, @Name, @Brand, @Category, @Price, @Currency, @Stock, @Active,
+            @AvailableFrom, @AvailableUntil, @Attributes, coalesce(@StockToldAt, @ChangedAt), @Stock)
+        on conflict (product_id) do update
+        set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
+            price = excluded.price, currency = excluded.currency, stock = excluded.stock, active = excluded.active,
+            available_from = excluded.available_from, available_until = excluded.available_until,
+            attributes = excluded.attributes, updated_at = clock_timestamp(),
+            told_at = case when {IsNews} then excluded.told_at else products.told_at end,
+            left_over = case when {IsNews}
+                then excluded.stock - (
+                    select coalesce(sum(units), 0)::int from sold_units
+                    where product_id = excluded.product_id and placed_at > excluded.told_at)
+                else products.left_over end
+        where products.version < excluded.version;
+        delete from sold_units
+        where product_id = @ProductId and placed_at <= (select told_at from products where product_id = @ProductId);
+        """;
+
     public async Task UpsertAsync(ProductChanged product, CancellationToken cancellation)
     {
-        // Locked first, so that what orders took meanwhile is seen.
-        const string Sql = $"""
-            select from products where product_id = @ProductId for update;
-            insert into products (
-                product_id, version, name, brand, category, price, currency, stock, active,
-                available_from, available_until, attributes, told_at, left_over)
-            values (@ProductId, @Version, @Name, @Brand, @Category, @Price, @Currency, @Stock, @Active,
-                @AvailableFrom, @AvailableUntil, @Attributes, coalesce(@StockToldAt, @ChangedAt), @Stock)
-            on conflict (product_id) do update
-            set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
-                price = excluded.price, currency = excluded.currency, stock = excluded.stock, active = excluded.active,
-                available_from = excluded.available_from, available_until = excluded.available_until,
-                attributes = excluded.attributes, updated_at = clock_timestamp(),
-                told_at = case when {IsNews} then excluded.told_at else products.told_at end,
-                left_over = case when {IsNews}
-                    then excluded.stock - (
-                        select coalesce(sum(units), 0)::int from sold_units
-                        where product_id = excluded.product_id and placed_at > excluded.told_at)
-                    else products.left_over end
-            where products.version < excluded.version;
-            delete from sold_units
-            where product_id = @ProductId and placed_at <= (select told_at from products where product_id = @ProductId);
-            """;
-
         await database.ExecuteAsync(
-            Sql,
+            Upsert,
             new
             {
                 product.ProductId,

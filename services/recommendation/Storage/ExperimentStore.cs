@@ -117,44 +117,6 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider cl
         string where, object? parameters, CancellationToken cancellation)
     {
         var rows = await database.QueryAsync<ExperimentRow>($"{Columns} {where}", parameters, cancellation);
-        return [.. rows.Select(row => new Experiment
-        {
-            Number = row.Number,
-            Name = row.Name,
-            Version = row.Version,
-            State = row.State,
-            Plan = JsonSerializer.Deserialize<ExperimentPlan>(row.Body, JsonSerializerOptions.Web)!,
-            StoppedArms = row.StoppedArms,
-            Winner = row.Winner,
-            StartedAt = row.StartedAt,
-            StoppedAt = row.StoppedAt,
-            ChangedBy = row.ChangedBy,
-            ChangedAt = row.ChangedAt,
-        })];
-    }
-
-    private sealed record ExperimentRow
-    {
-        public required int Number { get; init; }
-
-        public required string Name { get; init; }
-
-        public required int Version { get; init; }
-
-        public required string State { get; init; }
-
-        public required string Body { get; init; }
-
-        public required string[] StoppedArms { get; init; }
-
-        public string? Winner { get; init; }
-
-        public DateTimeOffset? StartedAt { get; init; }
-
-        public DateTimeOffset? StoppedAt { get; init; }
-
-        public required string ChangedBy { get; init; }
-
-        public required DateTimeOffset ChangedAt { get; init; }
+        return [.. rows.Select(row => row.ToExperiment())];
     }
 }

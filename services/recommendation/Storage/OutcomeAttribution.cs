@@ -7,64 +7,35 @@ namespace Ecom.Recommendation.Storage;
 /// <summary>What events are worth to which answers; the SQL of <see cref="OutcomeStore"/>'s transaction.</summary>
 internal static class OutcomeAttribution
 {
-    /// <summary>Notes reactions that name their answer.</summary>
-    /// <returns>Those that are new: an answer's product counts one click and one cart.</returns>
-    public static async Task<List<Credit>> TouchAsync(
-        NpgsqlConnection connection, IReadOnlyCollection<OutcomeEvent> events, CancellationToken cancellation)
-    {
-        const string Sql = """
-            with incoming as (
-                select answer_id, product_id, max(customer_id) as customer_id, max(anonymous_id) as anonymous_id,
-                       bool_or(clicked) as clicked, bool_or(carted) as carted, min(at) as at
-                from unnest(@Answers, @Products, @Customers, @Browsers, @Clicked, @Carted, @Times)
-                     as event (answer_id, product_id, customer_id, anonymous_id, clicked, carted, at)
-                group by answer_id, product_id
-            ), before as (
-                select touch.answer_id, touch.product_id, touch.clicked, touch.carted
-                from answer_touches touch
-                join incoming using (answer_id, product_id)
-            ), noted as (
-                insert into answer_touches (answer_id, product_id, customer_id, anonymous_id, clicked, carted, first_at)
-                select answer_id, product_id, customer_id, anonymous_id, clicked, carted, at from incoming
-                on conflict (answer_id, product_id) do update
-                set clicked = answer_touches.clicked or excluded.clicked,
-                    carted = answer_touches.carted or excluded.carted,
-                    first_at = least(answer_touches.first_at, excluded.first_at),
-                    customer_id = coalesce(answer_touches.customer_id, excluded.customer_id),
-                    anonymous_id = coalesce(answer_touches.anonymous_id, excluded.anonymous_id)
+    // First the few reactions of the visitor, by indexes: that takes an array of browsers, not a subquery.
+    // Only then the times: otherwise the server reads the reactions of all visitors within the window.
+    private const string LastReaction = """
+        select event.kind, event.amount, event.at, touch.answer_id, touch.product_id, touch.carted
+        from unnest(@Kinds, @Products, @Customers, @Browsers, @Amounts, @Times)
+             as event (kind, product_id, customer_id, anonymous_id, amount, at)
+        cross join lateral (
+            with known as materialized (
+                select answer_id, product_id, carted, first_at
+                from answer_touches
+                where product_id = event.product_id
+                  and (customer_id = event.customer_id
+                       or anonymous_id = event.anonymous_id
+                       or anonymous_id = any(array(
+                           select anonymous_id from identities where customer_id = event.customer_id)))
             )
-            select incoming.answer_id, incoming.at,
-                   incoming.clicked and not coalesce(before.clicked, false) as clicked,
-                   incoming.carted and not coalesce(before.carted, false) as carted
-            from incoming
-            left join before using (answer_id, product_id)
-            """;
+            select answer_id, product_id, carted
+            from known
+            where first_at <= event.at and first_at > event.at - @window
+            order by first_at desc
+            limit 1) touch
+        """;
 
-        var named = events.Where(one => AnswerId.TryRead(one.AnswerId) is not null).ToArray();
-        var rows = await connection.QueryAsync<TouchRow>(
-            Sql,
-            new
-            {
-                Answers = named.Select(one => one.AnswerId).ToArray(),
-                Products = named.Select(one => one.ProductId).ToArray(),
-                Customers = named.Select(one => one.CustomerId).ToArray(),
-                Browsers = named.Select(one => one.AnonymousId).ToArray(),
-                Clicked = named.Select(one => one.Kind == "click").ToArray(),
-                Carted = named.Select(one => one.Kind == "cart").ToArray(),
-                Times = named.Select(one => one.OccurredAt.ToUniversalTime()).ToArray(),
-            },
-            cancellation);
-        return
-        [
-            .. rows.Where(row => row.Clicked || row.Carted).Select(row => new Credit
-            {
-                Answer = AnswerId.TryRead(row.AnswerId)!,
-                At = row.At,
-                Clicks = row.Clicked ? 1 : 0,
-                Carts = row.Carted ? 1 : 0,
-            }),
-        ];
-    }
+    // A cart counts once for the product of an answer.
+    private const string Carted = """
+        update answer_touches set carted = true
+        from unnest(@Answers, @Products) as found (answer_id, product_id)
+        where answer_touches.answer_id = found.answer_id and answer_touches.product_id = found.product_id
+        """;
 
     /// <summary>
     /// Finds the answer of carts and orders that name none: the last one whose product the same visitor, as customer
@@ -76,34 +47,6 @@ internal static class OutcomeAttribution
         TimeSpan window,
         CancellationToken cancellation)
     {
-        // First the few reactions of the visitor, by indexes: that takes an array of browsers, not a subquery.
-        // Only then the times: otherwise the server reads the reactions of all visitors within the window.
-        const string Sql = """
-            select event.kind, event.amount, event.at, touch.answer_id, touch.product_id, touch.carted
-            from unnest(@Kinds, @Products, @Customers, @Browsers, @Amounts, @Times)
-                 as event (kind, product_id, customer_id, anonymous_id, amount, at)
-            cross join lateral (
-                with known as materialized (
-                    select answer_id, product_id, carted, first_at
-                    from answer_touches
-                    where product_id = event.product_id
-                      and (customer_id = event.customer_id
-                           or anonymous_id = event.anonymous_id
-                           or anonymous_id = any(array(
-                               select anonymous_id from identities where customer_id = event.customer_id)))
-                )
-                select answer_id, product_id, carted
-                from known
-                where first_at <= event.at and first_at > event.at - @window
-                order by first_at desc
-                limit 1) touch
-            """;
-        const string Carted = """
-            update answer_touches set carted = true
-            from unnest(@Answers, @Products) as found (answer_id, product_id)
-            where answer_touches.answer_id = found.answer_id and answer_touches.product_id = found.product_id
-            """;
-
         var open = events.Where(one => one.AnswerId is null).ToArray();
         if (open.Length == 0)
         {
@@ -111,7 +54,7 @@ internal static class OutcomeAttribution
         }
 
         var rows = await connection.QueryAsync<AttributionRow>(
-            Sql,
+            LastReaction,
             new
             {
                 Kinds = open.Select(one => one.Kind).ToArray(),
@@ -182,17 +125,6 @@ internal static class OutcomeAttribution
         Revenue = row.Kind == "cart" ? 0 : row.Amount,
     };
 
-    private sealed record TouchRow
-    {
-        public required string AnswerId { get; init; }
-
-        public required DateTimeOffset At { get; init; }
-
-        public required bool Clicked { get; init; }
-
-        public required bool Carted { get; init; }
-    }
-
     private sealed record AttributionRow
     {
         public required string Kind { get; init; }
@@ -207,23 +139,4 @@ internal static class OutcomeAttribution
 
         public required bool Carted { get; init; }
     }
-}
-
-/// <summary>What an event is worth to an answer.</summary>
-internal sealed record Credit
-{
-    public required AnswerId Answer { get; init; }
-
-    /// <summary>Event time.</summary>
-    public required DateTimeOffset At { get; init; }
-
-    public long Clicks { get; init; }
-
-    public long Carts { get; init; }
-
-    /// <summary>Order lines.</summary>
-    public long Orders { get; init; }
-
-    /// <summary>Minor units of the base currency.</summary>
-    public long Revenue { get; init; }
 }

@@ -107,7 +107,7 @@ internal sealed class OutcomeStore(
             return (0, []);
         }
 
-        var credits = await OutcomeAttribution.TouchAsync(connection, waiting, cancellation);
+        var credits = await AnswerTouches.NoteAsync(connection, waiting, cancellation);
         credits.AddRange(await OutcomeAttribution.AttributeAsync(
             connection, waiting, options.Value.AttributionWindow, cancellation));
         await OutcomeAttribution.CreditAsync(connection, credits, cancellation);

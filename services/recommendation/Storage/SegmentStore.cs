@@ -15,6 +15,31 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
     // A list must not tell what one or two people bought.
     private const int FewestCustomers = 3;
 
+    // Numbers new segments, notes those of visitors, and tells whose is another one now.
+    private const string Assign = """
+        insert into segments (name)
+        select distinct name from unnest(@Names) as told (name)
+        where name is not null and not exists (select from segments known where known.name = told.name)
+        on conflict (name) do nothing;
+        with before as (
+            select visitor, segment from visitor_segments where visitor = any(@Visitors)
+        ),
+        noted as (
+            insert into visitor_segments (visitor, segment, changed_at)
+            select told.visitor, segments.number, @at
+            from unnest(@Visitors, @Names) as told (visitor, name)
+            left join segments on segments.name = told.name
+            order by told.visitor
+            on conflict (visitor) do update set segment = excluded.segment, changed_at = excluded.changed_at
+            where visitor_segments.changed_at <= excluded.changed_at
+            returning visitor, segment
+        )
+        select visitor
+        from noted
+        left join before using (visitor)
+        where noted.segment is distinct from before.segment
+        """;
+
     /// <summary>Notes the segments of customers; the newest of each counts.</summary>
     /// <param name="message">The message that tells them.</param>
     /// <param name="segments">Segment by customer id; null is none.</param>
@@ -30,30 +55,6 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
         DateTimeOffset at,
         CancellationToken cancellation)
     {
-        const string Sql = """
-            insert into segments (name)
-            select distinct name from unnest(@Names) as told (name)
-            where name is not null and not exists (select from segments known where known.name = told.name)
-            on conflict (name) do nothing;
-            with before as (
-                select visitor, segment from visitor_segments where visitor = any(@Visitors)
-            ),
-            noted as (
-                insert into visitor_segments (visitor, segment, changed_at)
-                select told.visitor, segments.number, @at
-                from unnest(@Visitors, @Names) as told (visitor, name)
-                left join segments on segments.name = told.name
-                order by told.visitor
-                on conflict (visitor) do update set segment = excluded.segment, changed_at = excluded.changed_at
-                where visitor_segments.changed_at <= excluded.changed_at
-                returning visitor, segment
-            )
-            select visitor
-            from noted
-            left join before using (visitor)
-            where noted.segment is distinct from before.segment
-            """;
-
         var visitors = segments.ToDictionary(one => Visitor.Customer(one.Key), one => one.Value);
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
@@ -65,7 +66,7 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
         var gone = await erased.FindAsync(connection, visitors.Keys, cancellation);
         var kept = visitors.Where(one => !gone.Contains(one.Key)).ToArray();
         var changed = await connection.QueryAsync<string>(
-            Sql,
+            Assign,
             new
             {
                 Visitors = kept.Select(one => one.Key).ToArray(),

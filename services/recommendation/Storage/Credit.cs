@@ -1,0 +1,22 @@
+using Ecom.Recommendation.Outcomes;
+
+namespace Ecom.Recommendation.Storage;
+
+/// <summary>What an event is worth to an answer.</summary>
+internal sealed record Credit
+{
+    public required AnswerId Answer { get; init; }
+
+    /// <summary>Event time.</summary>
+    public required DateTimeOffset At { get; init; }
+
+    public long Clicks { get; init; }
+
+    public long Carts { get; init; }
+
+    /// <summary>Order lines.</summary>
+    public long Orders { get; init; }
+
+    /// <summary>Minor units of the base currency.</summary>
+    public long Revenue { get; init; }
+}
