@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Security.Cryptography;
-using System.Text;
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Training.Runs;
@@ -108,7 +105,7 @@ internal sealed record InteractionHistory
             {
                 Source = source,
                 Rows = sorted.Length,
-                Checksum = Checksum(sorted, [.. customerIds, .. productIds, .. kindIds]),
+                Checksum = InteractionChecksum.Of(sorted, [.. customerIds, .. productIds, .. kindIds]),
                 From = sorted[0].At,
                 To = sorted[^1].At,
             },
@@ -136,28 +133,5 @@ internal sealed record InteractionHistory
         order = order != 0 ? order : x.Item.CompareTo(y.Item);
         order = order != 0 ? order : x.Kind.CompareTo(y.Kind);
         return order != 0 ? order : x.Weight.CompareTo(y.Weight);
-    }
-
-    private static string Checksum(TimedInteraction[] events, string[] ids)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var id in ids)
-        {
-            hash.AppendData(Encoding.UTF8.GetBytes(id));
-            hash.AppendData([0]);
-        }
-
-        Span<byte> row = stackalloc byte[24];
-        foreach (var one in events)
-        {
-            BinaryPrimitives.WriteInt64LittleEndian(row, one.At.UtcTicks);
-            BinaryPrimitives.WriteInt32LittleEndian(row[8..], one.User);
-            BinaryPrimitives.WriteInt32LittleEndian(row[12..], one.Item);
-            BinaryPrimitives.WriteSingleLittleEndian(row[16..], one.Weight);
-            BinaryPrimitives.WriteInt32LittleEndian(row[20..], one.Kind);
-            hash.AppendData(row);
-        }
-
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 }

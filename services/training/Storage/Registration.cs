@@ -4,7 +4,6 @@ using Ecom.Contracts.Models;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.Training.Registry;
-using Ecom.Training.Trainers;
 using Microsoft.Extensions.Options;
 using Npgsql;
 
@@ -41,7 +40,7 @@ internal sealed class Registration(
         }
 
         var champion = await ModelRegistry.FindChampionAsync(connection, run.Model, cancellation);
-        var verdict = Judge(finished, champion, sha256);
+        var verdict = Challenge.Judge(finished, champion, sha256, options.Value);
         var isHeld = verdict.Passed && await Champions.IsHeldAsync(connection, run.Model, cancellation);
         if (isHeld)
         {
@@ -69,38 +68,6 @@ internal sealed class Registration(
         return version;
     }
 
-    private GateVerdict Judge(FinishedTraining finished, VersionRow? champion, string sha256)
-    {
-        var (metric, result) = (finished.Trainer.Metric, finished.Result);
-        // Somebody may have promoted by hand while the run was under way: then the run measured another champion.
-        var measured = champion is not null && champion.Version == finished.Task.Champion?.Version
-            ? result.Champion?[metric]
-            : null;
-        return Gate.Decide(new GateCase
-        {
-            Metric = metric,
-            Challenger = result.Metrics[metric],
-            Baselines = result.Baselines.ToDictionary(pair => pair.Key, pair => pair.Value[metric]),
-            ChampionVersion = champion?.Version,
-            Champion = measured,
-            Gain = measured is null ? null : result.Gain,
-            ChampionThen = champion is not null
-                && JsonSerializer.Deserialize<Dictionary<string, double>>(champion.Metrics)!
-                    .TryGetValue(metric, out var then)
-                ? then : null,
-            SameRecipe = champion is not null
-                && champion.Trainer == finished.Trainer.Name
-                && ReadOptions(finished.Trainer, champion.Options)
-                    == ReadOptions(finished.Trainer, finished.Run.Options),
-            SameArtefact = champion?.ArtefactSha256 == sha256,
-            MinimumGain = options.Value.MinimumGain,
-            Tolerance = options.Value.QualityTolerance,
-        });
-    }
-
-    private static TrainerOptions ReadOptions(Trainer trainer, string json) =>
-        trainer.ReadOptions(JsonSerializer.Deserialize<JsonElement>(json));
-
     private VersionRow ToVersion(FinishedTraining finished, int number, VersionRow? champion, GateVerdict verdict)
     {
         var (run, result) = (finished.Run, finished.Result);
@@ -110,7 +77,7 @@ internal sealed class Registration(
             Version = number,
             Trainer = run.Trainer,
             RunId = run.RunId,
-            Seed = ReadOptions(finished.Trainer, run.Options).Seed,
+            Seed = Challenge.ReadOptions(finished.Trainer, run.Options).Seed,
             Options = run.Options,
             Settled = result.Settled is null ? null : ToJson(result.Settled),
             Metric = finished.Trainer.Metric,

@@ -43,17 +43,7 @@ internal abstract class FraudTrainer : Trainer
             options.HistoryDays,
             read => progress.Report(0, $"{read} payments read"),
             cancellation);
-        var maturity = options.LabelMaturityDays is { } days ? TimeSpan.FromDays(days) : history.LabelMaturity;
-        var run = new Run
-        {
-            Task = task,
-            History = history,
-            Maturity = maturity,
-            Test = new FraudTest(history, maturity, options),
-            Options = options,
-            Progress = progress,
-            Cancellation = cancellation,
-        };
+        var run = FraudRun.Of(task, history, options, progress, cancellation);
         ReportCost(run);
 
         var own = Measure(run, this, options, 0.3);
@@ -62,8 +52,8 @@ internal abstract class FraudTrainer : Trainer
         var champion = task.Champion is { } recipe ? MeasureChampion(run, recipe, own) : null;
 
         progress.Report(0.8, $"fitting {Name} on what is known of {history.All.Count} payments");
-        var recipeNow = Complete(RecipeOf(options), options, run) with { Unlabelled = history.Unlabelled };
-        var final = Fit(run, recipeNow, Name, history.All, history.NowMs, 0.8);
+        var recipeNow = run.Complete(RecipeOf(options), options) with { Unlabelled = history.Unlabelled };
+        var final = run.Fit(recipeNow, Name, history.All, history.NowMs, 0.8);
         progress.Report(0.95, "writing the artefact");
         final.Write(artefact);
         return new TrainingResult
@@ -81,7 +71,7 @@ internal abstract class FraudTrainer : Trainer
             ?? throw new TrainingException($"No fraud model is trained by '{trainer}' any more: promote another "
                 + "version by hand, then start the run again.");
 
-    private void ReportCost(Run run)
+    private void ReportCost(FraudRun run)
     {
         var (rows, width) = (run.History.All.Count, run.History.Names.Count);
         var predictions = Baselines.Where(name => name != Rules).Select(name => PredictionOf(Other(name), null))
@@ -97,7 +87,7 @@ internal abstract class FraudTrainer : Trainer
             trainer.Name, trainer.RecipeOf((FraudOptions)trainer.ReadOptions(given)).CostOf(rows, width));
     }
 
-    private static IReadOnlyDictionary<string, double> MeasureBaseline(Run run, string name)
+    private static IReadOnlyDictionary<string, double> MeasureBaseline(FraudRun run, string name)
     {
         if (name == Rules)
         {
@@ -113,7 +103,7 @@ internal abstract class FraudTrainer : Trainer
         return Measure(run, other, options, 0.5).Metrics;
     }
 
-    private Measured MeasureChampion(Run run, ChampionRecipe champion, Measured own)
+    private Measured MeasureChampion(FraudRun run, ChampionRecipe champion, Measured own)
     {
         var other = Other(champion.Trainer);
         var options = (FraudOptions)other.ReadOptions(champion.Options);
@@ -126,13 +116,13 @@ internal abstract class FraudTrainer : Trainer
         return Measure(run, other, options, 0.6);
     }
 
-    private static Measured Measure(Run run, FraudTrainer trainer, FraudOptions options, double share)
+    private static Measured Measure(FraudRun run, FraudTrainer trainer, FraudOptions options, double share)
     {
         var test = run.Test;
         run.Progress.Report(share, string.Create(
             CultureInfo.InvariantCulture, $"fitting {trainer.Name} as of {test.Cut:yyyy-MM-dd}"));
-        var recipe = Complete(trainer.RecipeOf(options), options, run);
-        var model = Fit(run, recipe, trainer.Name, test.Known, test.CutMs, share);
+        var recipe = run.Complete(trainer.RecipeOf(options), options);
+        var model = run.Fit(recipe, trainer.Name, test.Known, test.CutMs, share);
         var scores = test.Score(model);
         var metrics = test.Judge.Probabilities(scores);
         foreach (var (name, count) in test.Counts)
@@ -143,50 +133,5 @@ internal abstract class FraudTrainer : Trainer
         return new Measured(metrics, scores);
     }
 
-    // What the run looks at is the run's; how is the recipe's own.
-    private static FraudRecipe Complete(FraudRecipe recipe, FraudOptions options, Run run) => recipe with
-    {
-        LabelMaturity = run.Maturity,
-        CalibrationDays = options.CalibrationDays,
-        LeastFrauds = run.Options.MinimumFrauds,
-        Seed = options.Seed,
-        Threads = run.Task.Threads,
-    };
-
-    private static FraudModel Fit(
-        Run run, FraudRecipe recipe, string name, FraudTable table, long asOfMs, double share)
-    {
-        try
-        {
-            return recipe.Fit(
-                table, asOfMs, stage => run.Progress.Report(share, $"{stage} ({name})"), run.Cancellation);
-        }
-        catch (FraudDataException few)
-        {
-            throw new TrainingException(string.Create(
-                CultureInfo.InvariantCulture,
-                $"Too little was known for {name} on {DateTimeOffset.FromUnixTimeMilliseconds(asOfMs):yyyy-MM-dd}: "
-                    + $"{few.Message} Import a longer history or wait for disputes, set calibrationDays higher or "
-                    + $"minimumFrauds lower."));
-        }
-    }
-
     private sealed record Measured(IReadOnlyDictionary<string, double> Metrics, double[] Scores);
-
-    private sealed record Run
-    {
-        public required TrainingTask Task { get; init; }
-
-        public required PaymentHistory History { get; init; }
-
-        public required TimeSpan Maturity { get; init; }
-
-        public required FraudTest Test { get; init; }
-
-        public required FraudOptions Options { get; init; }
-
-        public required TrainingProgress Progress { get; init; }
-
-        public required CancellationToken Cancellation { get; init; }
-    }
 }

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
-using Ecom.Algorithms.Classification;
 using Ecom.Algorithms.Customers;
 using Ecom.Algorithms.Trees;
 using Ecom.Training.Data;
@@ -58,37 +57,51 @@ internal sealed class PurchasesTrainer : Trainer
                 .Select(own => new CustomerPast([.. own.Select(Order)], visits.GetValueOrDefault(own.Key, []))),
         ];
 
-        // Visits are known by the hour: at a full one, each lies wholly before or after it.
-        var now = ((history.DataSet.To.ToUnixTimeMilliseconds() / Hour) + 1) * Hour;
-        var cut = now - (Soon * Day);
         try
         {
-            progress.Report(0.2, $"learning from {customers.Length} customers until 30 days ago");
-            var own = Measure(Fit(Soon, cut, options), customers, cut);
-            IReadOnlyDictionary<string, double>? champion = null;
-            if (task.Champion is { } recipe)
-            {
-                var theirs = ReadOptions(recipe.Options);
-                champion = theirs.Seed == options.Seed ? own : Measure(Fit(Soon, cut, theirs), customers, cut);
-            }
-
-            progress.Report(0.6, $"learning from all {customers.Length} customers");
-            new PurchaseModels(Fit(Soon, now, options), Fit(Later, now, options)).Write(artefact);
-            return new TrainingResult
-            {
-                Metrics = own,
-                Baselines = new Dictionary<string, IReadOnlyDictionary<string, double>>
-                {
-                    [Recency] = Measure(null, customers, cut),
-                },
-                Champion = champion,
-                DataSet = history.DataSet,
-            };
+            return Learn(task, options, customers, history.DataSet, artefact, progress, cancellation);
         }
         catch (CustomerDataException error)
         {
             throw new TrainingException(error.Message);
         }
+    }
+
+    private TrainingResult Learn(
+        TrainingTask task,
+        TrainerOptions options,
+        CustomerPast[] customers,
+        DataSet dataSet,
+        Stream artefact,
+        TrainingProgress progress,
+        CancellationToken cancellation)
+    {
+        // Visits are known by the hour: at a full one, each lies wholly before or after it.
+        var now = ((dataSet.To.ToUnixTimeMilliseconds() / Hour) + 1) * Hour;
+        var cut = now - (Soon * Day);
+        progress.Report(0.2, $"learning from {customers.Length} customers until 30 days ago");
+        var own = PurchasesTest.Measure(Fit(Soon, cut, options), customers, cut);
+        IReadOnlyDictionary<string, double>? champion = null;
+        if (task.Champion is { } recipe)
+        {
+            var theirs = ReadOptions(recipe.Options);
+            champion = theirs.Seed == options.Seed
+                ? own
+                : PurchasesTest.Measure(Fit(Soon, cut, theirs), customers, cut);
+        }
+
+        progress.Report(0.6, $"learning from all {customers.Length} customers");
+        new PurchaseModels(Fit(Soon, now, options), Fit(Later, now, options)).Write(artefact);
+        return new TrainingResult
+        {
+            Metrics = own,
+            Baselines = new Dictionary<string, IReadOnlyDictionary<string, double>>
+            {
+                [Recency] = PurchasesTest.Measure(null, customers, cut),
+            },
+            Champion = champion,
+            DataSet = dataSet,
+        };
 
         CustomerModel Fit(int days, long until, TrainerOptions options) =>
             new CustomerRecipe { Days = days, Seed = options.Seed }.Fit(customers, until, cancellation);
@@ -112,48 +125,4 @@ internal sealed class PurchasesTrainer : Trainer
 
     private static CustomerOrder Order(OrderLine order) => new(
         order.At.ToUnixTimeMilliseconds(), Math.Max(0, order.Kept), order.Lines.Count, order.Lines.Count);
-
-    // Without a model the latest come first.
-    private static Dictionary<string, double> Measure(CustomerModel? model, CustomerPast[] customers, long cut)
-    {
-        var known = customers.Where(past => past.Orders[0].AtMs < cut).ToArray();
-        var told = Array.ConvertAll<CustomerPast, (double Buys, double Spends)>(known, past =>
-        {
-            var last = (double)past.Orders.Last(order => order.AtMs < cut).AtMs;
-            return model?.Score(past.Orders, past.Visits, cut) is { } outlook
-                ? (outlook.Buys, outlook.MeanSpend) : (last, last);
-        });
-        double[] scores = Array.ConvertAll(told, one => one.Buys);
-        bool[] came = Array.ConvertAll(known, past => past.Orders[^1].AtMs >= cut);
-        if (came.Distinct().Count() < 2)
-        {
-            throw new CustomerDataException("Of the customers known 30 days ago all ordered since, or none did.");
-        }
-
-        var metrics = new Dictionary<string, double>
-        {
-            ["auc"] = BinaryMetrics.Auc(scores, came),
-            ["ap"] = BinaryMetrics.AveragePrecision(scores, came),
-            ["customers"] = known.Length,
-            ["ordered"] = came.Average(one => one ? 1.0 : 0),
-            ["moneyOfBestTenth"] = MoneyOfBestTenth(known, told, cut),
-        };
-        if (model is not null)
-        {
-            metrics["expected"] = scores.Average();
-        }
-
-        return metrics;
-    }
-
-    // Share of all money since the cut that came from the tenth who are expected to spend most; a tenth by chance.
-    private static double MoneyOfBestTenth(
-        CustomerPast[] known, (double Buys, double Spends)[] told, long cut)
-    {
-        var spent = Array.ConvertAll(
-            known, past => past.Orders.Where(order => order.AtMs >= cut).Sum(order => order.Value));
-        var all = spent.Sum();
-        return all == 0 ? 0 : spent.Zip(told)
-            .OrderByDescending(one => one.Second.Spends).Take(known.Length / 10).Sum(one => one.First) / all;
-    }
 }

@@ -81,17 +81,8 @@ internal abstract class RecommenderTrainer : Trainer
             test.Split.Known, options, task.Threads, text => progress.Report(0.3, text), cancellation);
         var own = Measure(this, settled, test, cancellation);
         progress.Report(0.5, "measuring baselines");
-        var baselines = Baselines.ToDictionary(
-            name => name,
-            IReadOnlyDictionary<string, double> (name) => name == Name
-                ? own.Metrics : MeasureRecipe(name, given: null, settled: null, test, cancellation).Metrics);
-        var champion = own;
-        if (task.Champion is { } recipe
-            && (recipe.Settled is not null || recipe.Trainer != Name || ReadOptions(recipe.Options) != options))
-        {
-            progress.Report(0.6, $"measuring champion {recipe.Version}, {recipe.Trainer}");
-            champion = MeasureRecipe(recipe.Trainer, recipe.Options, recipe.Settled, test, cancellation);
-        }
+        var baselines = MeasureBaselines(own, test, cancellation);
+        var champion = MeasureChampion(task, options, test, progress, cancellation) ?? own;
 
         progress.Report(0.8, $"fitting {Name} on all {history.Events.Count} interactions");
         var all = RecommenderData.Of(history).Liked() with { OnStage = stage => progress.Report(0.8, stage) };
@@ -140,6 +131,31 @@ internal abstract class RecommenderTrainer : Trainer
         TrainerCatalogue.Find(trainer) as RecommenderTrainer
             ?? throw new TrainingException($"No recommender is trained by '{trainer}' any more: promote another "
                 + "version by hand, then start the run again.");
+
+    private Dictionary<string, IReadOnlyDictionary<string, double>> MeasureBaselines(
+        Measured own, HeldOut test, CancellationToken cancellation) =>
+        Baselines.ToDictionary(
+            name => name,
+            IReadOnlyDictionary<string, double> (name) => name == Name
+                ? own.Metrics : MeasureRecipe(name, given: null, settled: null, test, cancellation).Metrics);
+
+    // Null if there is none, or if it would be fitted just as the run's own model was.
+    private Measured? MeasureChampion(
+        TrainingTask task,
+        RecommenderOptions options,
+        HeldOut test,
+        TrainingProgress progress,
+        CancellationToken cancellation)
+    {
+        if (task.Champion is { } recipe
+            && (recipe.Settled is not null || recipe.Trainer != Name || ReadOptions(recipe.Options) != options))
+        {
+            progress.Report(0.6, $"measuring champion {recipe.Version}, {recipe.Trainer}");
+            return MeasureRecipe(recipe.Trainer, recipe.Options, recipe.Settled, test, cancellation);
+        }
+
+        return null;
+    }
 
     private static Measured MeasureRecipe(
         string trainer, JsonElement? given, SettledRecipe? settled, HeldOut test, CancellationToken cancellation)

@@ -1,0 +1,43 @@
+using System.Text.Json;
+using Ecom.Training.Registry;
+using Ecom.Training.Trainers;
+
+namespace Ecom.Training.Storage;
+
+/// <summary>Puts a finished training before the gate, against the stored champion.</summary>
+internal static class Challenge
+{
+    public static GateVerdict Judge(
+        FinishedTraining finished, VersionRow? champion, string sha256, TrainingOptions options)
+    {
+        var (metric, result) = (finished.Trainer.Metric, finished.Result);
+        // Somebody may have promoted by hand while the run was under way: then the run measured another champion.
+        var measured = champion is not null && champion.Version == finished.Task.Champion?.Version
+            ? result.Champion?[metric]
+            : null;
+        return Gate.Decide(new GateCase
+        {
+            Metric = metric,
+            Challenger = result.Metrics[metric],
+            Baselines = result.Baselines.ToDictionary(pair => pair.Key, pair => pair.Value[metric]),
+            ChampionVersion = champion?.Version,
+            Champion = measured,
+            Gain = measured is null ? null : result.Gain,
+            ChampionThen = champion is not null
+                && JsonSerializer.Deserialize<Dictionary<string, double>>(champion.Metrics)!
+                    .TryGetValue(metric, out var then)
+                ? then : null,
+            SameRecipe = champion is not null
+                && champion.Trainer == finished.Trainer.Name
+                && ReadOptions(finished.Trainer, champion.Options)
+                    == ReadOptions(finished.Trainer, finished.Run.Options),
+            SameArtefact = champion?.ArtefactSha256 == sha256,
+            MinimumGain = options.MinimumGain,
+            Tolerance = options.QualityTolerance,
+        });
+    }
+
+    /// <summary>Options as they are stored with a run or a version.</summary>
+    public static TrainerOptions ReadOptions(Trainer trainer, string json) =>
+        trainer.ReadOptions(JsonSerializer.Deserialize<JsonElement>(json));
+}
