@@ -48,7 +48,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
             var definition = set.DefinitionsOf(kind)[slot];
             if (definition.Accepts(shopEvent))
             {
-                PartialOf(slot).Add(definition, set.LevelsOf(kind, slot), shopEvent);
+                Aggregating.Add(PartialOf(slot), definition, set.LevelsOf(kind, slot), shopEvent);
             }
         }
     }

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ecom.Features;
 
 /// <summary>What one definition holds for one entity. Every part merges in any order.</summary>
@@ -29,55 +27,6 @@ internal sealed class Partial
 
     /// <summary>Event time of the newest event, for times since.</summary>
     public long? NewestMs { get; private set; }
-
-    public void Add(FeatureDefinition definition, TileLevel[] levels, ShopEvent shopEvent)
-    {
-        if (shopEvent.TakesBack && definition.Aggregation != Aggregation.Count)
-        {
-            return;
-        }
-
-        switch (definition.Aggregation)
-        {
-            case Aggregation.Distinct:
-                See(shopEvent.Text(definition.Of!.Value)!, shopEvent.AtMs);
-                return;
-            case Aggregation.Last:
-                Renew(RegisterOf(definition, shopEvent));
-                return;
-            case Aggregation.TimeSinceLast:
-                SeeAt(shopEvent.AtMs);
-                return;
-        }
-
-        var number = definition.Of is { } field ? shopEvent.Number(field)!.Value : 0;
-        foreach (var level in levels)
-        {
-            var tile = Tile.Holding(level, shopEvent.AtMs);
-            switch (definition.Aggregation)
-            {
-                case Aggregation.Count:
-                    AddCount(tile, shopEvent.TakesBack ? -1 : 1);
-                    break;
-                case Aggregation.Sum:
-                    AddSum(tile, number);
-                    break;
-                case Aggregation.Mean:
-                    AddCount(tile, 1);
-                    AddSum(tile, number);
-                    break;
-                case Aggregation.Max:
-                    Raise(tile, number);
-                    break;
-                case Aggregation.Min:
-                    Raise(tile, ~number);
-                    break;
-                case Aggregation.TimeSinceFirst:
-                    Raise(tile, ~shopEvent.AtMs);
-                    break;
-            }
-        }
-    }
 
     public void Merge(Partial other)
     {
@@ -168,13 +117,6 @@ internal sealed class Partial
         var level = definition.LevelOf(window);
         return tiles.Within(
             level, Tiles.IndexOf(level, atMs - (long)window.TotalMilliseconds), Tiles.IndexOf(level, atMs));
-    }
-
-    private static Register RegisterOf(FeatureDefinition definition, ShopEvent shopEvent)
-    {
-        var carried = shopEvent.Text(definition.Of!.Value)
-            ?? shopEvent.Number(definition.Of.Value)!.Value.ToString(CultureInfo.InvariantCulture);
-        return new Register(shopEvent.AtMs, shopEvent.Id, shopEvent.Line, carried);
     }
 
     private static void Drop<T>(TileMap<T> tiles, long newestMs, Retention retention)

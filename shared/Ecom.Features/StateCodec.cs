@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 
 namespace Ecom.Features;
 
@@ -33,7 +32,7 @@ internal static class StateCodec
     public const int Format = 2;
 
     public const string NewestField = "~newest";
-    private const string LinkHead = "~link:m:";
+    public const string LinkHead = "~link:m:";
 
     public static IEnumerable<StateField> Fields(EntityState state)
     {
@@ -59,32 +58,6 @@ internal static class StateCodec
     public static string MemberField(string name, string member) => $"{name}:m:{member}";
 
     public static string LinkField(string anonymous) => LinkHead + anonymous;
-
-    /// <summary>Takes one stored field, as UTF-8: a read decodes hundreds, so none becomes a string.</summary>
-    /// <remarks>After the last one, <see cref="EntityState.Prune"/> leaves out what no read can reach.</remarks>
-    /// <exception cref="FormatException">A field is none that <see cref="Fields(EntityState)"/> writes.</exception>
-    public static void Decode(EntityState state, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
-    {
-        if (name[..1].SequenceEqual("~"u8))
-        {
-            if (name.SequenceEqual("~newest"u8))
-            {
-                state.SeeAt(Number(value));
-            }
-            else if (name.StartsWith("~link:m:"u8))
-            {
-                state.Link(Encoding.UTF8.GetString(name[LinkHead.Length..]), Number(value));
-            }
-            else if (!name.SequenceEqual("~size"u8))
-            {
-                throw NotAField(name);
-            }
-        }
-        else
-        {
-            DecodePartial(state, name, value);
-        }
-    }
 
     private static IEnumerable<StateField> Fields(string name, Partial partial)
     {
@@ -119,59 +92,8 @@ internal static class StateCodec
         }
     }
 
-    private static void DecodePartial(EntityState state, ReadOnlySpan<byte> field, ReadOnlySpan<byte> value)
-    {
-        var colon = field.IndexOf((byte)':');
-        if (colon < 0 || colon + 1 >= field.Length)
-        {
-            throw NotAField(field);
-        }
-
-        var slot = state.Set.SlotNamed(state.Kind, field[..colon]);
-        if (slot < 0)
-        {
-            return;
-        }
-
-        var partial = state.PartialOf(slot);
-        var rest = field[Math.Min(colon + 3, field.Length)..];
-        switch (field[colon + 1])
-        {
-            case (byte)'n':
-                partial.AddCount(TileOf(rest), Number(value));
-                break;
-            case (byte)'s':
-                partial.AddSum(TileOf(rest), Number(value));
-                break;
-            case (byte)'x':
-                partial.Raise(TileOf(rest), Number(value));
-                break;
-            case (byte)'m':
-                partial.See(Encoding.UTF8.GetString(rest), Number(value));
-                break;
-            case (byte)'t':
-                partial.SeeAt(Number(value));
-                break;
-            case (byte)'z':
-                partial.Renew(Register.Decode(value));
-                break;
-            default:
-                throw NotAField(field);
-        }
-    }
-
     private static string TileField(string name, char part, Tile tile) =>
         string.Create(CultureInfo.InvariantCulture, $"{name}:{part}:{Retention.Letters[(int)tile.Level]}{tile.Index}");
 
-    private static Tile TileOf(ReadOnlySpan<byte> text) =>
-        text.Length > 1 && Retention.Letters.IndexOf((char)text[0], StringComparison.Ordinal) is var level and >= 0
-            ? new Tile((TileLevel)level, Number(text[1..]))
-            : throw new FormatException($"Not a tile: '{Encoding.UTF8.GetString(text)}'.");
-
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
-
-    private static long Number(ReadOnlySpan<byte> text) => long.Parse(text, CultureInfo.InvariantCulture);
-
-    private static FormatException NotAField(ReadOnlySpan<byte> field) =>
-        new($"Not a field of a feature state: '{Encoding.UTF8.GetString(field)}'.");
 }

@@ -216,7 +216,7 @@ public sealed class RedisFeatureStore(
         var state = new EntityState(set, entity.Kind);
         foreach (var entry in hash)
         {
-            StateCodec.Decode(
+            StateDecoder.Decode(
                 state, ((ReadOnlyMemory<byte>)entry.Name).Span, ((ReadOnlyMemory<byte>)entry.Value).Span);
         }
 

@@ -34,7 +34,10 @@ public static partial class PaymentRisk
     ];
 
     private static readonly Column[] _columns =
-        [.. OfPayment(), .. OfHabits(), .. OfMemory(), .. OfShares(), .. OfProcessor()];
+    [
+        .. OfPayment(), .. OfHabits(), .. OfCustomerPast(), .. OfCardAndTerminal(), .. OfMemory(), .. OfShares(),
+        .. OfProcessor(),
+    ];
 
     /// <summary>Reads a column of a payment.</summary>
     private delegate double Reading(in Memory memory);

@@ -46,7 +46,7 @@ public static partial class PaymentRisk
 
     private static double Is(string? text, string wanted) => text is null ? double.NaN : text == wanted ? 1 : 0;
 
-    // The payment against what its customer used to do, and against its card and its terminal.
+    // The amount against what its customer used to pay.
     private static IEnumerable<Column> OfHabits()
     {
         var recent = Customer("customer_payments_14d");
@@ -58,8 +58,6 @@ public static partial class PaymentRisk
         var most = Customer("customer_max_amount_365d");
         var logs = Customer("customer_log_amount_365d");
         var squares = Customer("customer_log_amount_squares_365d");
-        var firstPayment = Customer("customer_since_first_payment_365d");
-        var firstOrder = Customer("customer_since_first_order_365d");
         yield return OfCustomer("customer_mean_amount_365d", (in memory) =>
             Share(memory.Read(allAmount), memory.Read(all), double.NaN));
         yield return OfCustomer("amount_over_customer_mean", (in memory) =>
@@ -82,6 +80,14 @@ public static partial class PaymentRisk
             Share(memory.Amount, memory.Read(most), double.NaN));
         yield return OfCustomer("amount_z_score", (in memory) =>
             Deviation(memory.Payment.LogAmount, memory.Read(all), memory.Read(logs), memory.Read(squares)));
+    }
+
+    // What else the customer's past says: refunds, what is new to them, and travel.
+    private static IEnumerable<Column> OfCustomerPast()
+    {
+        var allAmount = Customer("customer_amount_365d");
+        var firstPayment = Customer("customer_since_first_payment_365d");
+        var firstOrder = Customer("customer_since_first_order_365d");
         var refunded = Customer("customer_refund_amount_365d");
         var ordered = Customer("customer_order_amount_365d");
 
@@ -104,6 +110,11 @@ public static partial class PaymentRisk
         var countries = Customer("customer_countries_365d");
         yield return OfCustomer("customer_travel_km_1d", (in memory) => memory.Travel(countries, _travel).Km);
         yield return OfCustomer("customer_travel_kmh_1d", (in memory) => memory.Travel(countries, _travel).KmPerHour);
+    }
+
+    // The amount against its card and its terminal.
+    private static IEnumerable<Column> OfCardAndTerminal()
+    {
         var cardPayments = Named(EntityKind.Card, "card_payments_30d");
         var cardAmount = Named(EntityKind.Card, "card_amount_30d");
         yield return new Column("amount_over_card_mean_30d", EntityKind.Card, (in memory) =>

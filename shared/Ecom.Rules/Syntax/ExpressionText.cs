@@ -1,20 +1,12 @@
 using System.Globalization;
 using System.Text;
+using static Ecom.Rules.Syntax.Precedence;
 
 namespace Ecom.Rules.Syntax;
 
 /// <summary>Writes trees in the text form: one spelling for each tree, which reads back as the same tree.</summary>
 public static class ExpressionText
 {
-    private const int OrLevel = 1;
-    private const int AndLevel = 2;
-    private const int NotLevel = 3;
-    private const int ComparisonLevel = 4;
-    private const int SumLevel = 5;
-    private const int ProductLevel = 6;
-    private const int UnaryLevel = 7;
-    private const int PrimaryLevel = 8;
-
     /// <summary>The text form, with as few parentheses as its meaning needs.</summary>
     public static string Write(Expression expression)
     {
@@ -100,7 +92,7 @@ public static class ExpressionText
                 text.Append(Shown(number.Value));
                 break;
             case TextLiteral literal:
-                WriteText(text, literal.Value);
+                QuotedText.Write(text, literal.Value);
                 break;
             case BooleanLiteral boolean:
                 text.Append(boolean.Value ? "true" : "false");
@@ -126,7 +118,7 @@ public static class ExpressionText
         }
 
         text.Append("list(");
-        WriteText(text, membership.List!);
+        QuotedText.Write(text, membership.List!);
         text.Append(')');
     }
 
@@ -146,37 +138,4 @@ public static class ExpressionText
         text.Append(' ').Append(symbol).Append(' ');
         Write(text, right, leastRight);
     }
-
-    private static void WriteText(StringBuilder text, string value)
-    {
-        text.Append('"');
-        foreach (var character in value)
-        {
-            _ = character switch
-            {
-                '"' => text.Append("\\\""),
-                '\\' => text.Append("\\\\"),
-                '\n' => text.Append("\\n"),
-                '\r' => text.Append("\\r"),
-                '\t' => text.Append("\\t"),
-                < ' ' => text.Append(CultureInfo.InvariantCulture, $"\\u{(int)character:x4}"),
-                _ => text.Append(character),
-            };
-        }
-
-        text.Append('"');
-    }
-
-    private static int LevelOf(Expression expression) => expression switch
-    {
-        Junction { Operator: LogicalOperator.Or } => OrLevel,
-        Junction => AndLevel,
-        Inversion => NotLevel,
-        Comparison or Membership => ComparisonLevel,
-        Arithmetic { Operator: ArithmeticOperator.Add or ArithmeticOperator.Subtract } => SumLevel,
-        Arithmetic => ProductLevel,
-        Negation => UnaryLevel,
-        NumberLiteral number when double.IsNegative(number.Value) => UnaryLevel,
-        _ => PrimaryLevel,
-    };
 }

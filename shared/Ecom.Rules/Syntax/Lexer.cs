@@ -83,26 +83,27 @@ internal sealed class Lexer(string text)
             return null;
         }
 
-        var hint = first switch
-        {
-            // What word processors and web pages make of the signs that are meant.
-            '\'' or '‘' or '’' or '“' or '”' or '„' or '«' or '»' => " Put texts in double quotes: \".",
-            '&' or '∧' => " Write 'and'.",
-            '|' or '∨' => " Write 'or'.",
-            '!' or '¬' => " Write 'not', or '!=' for unequal.",
-            '≥' => " Write '>='.",
-            '≤' => " Write '<='.",
-            '≠' => " Write '!='.",
-            '–' or '—' or '−' => " Write '-'.",
-            '×' or '·' => " Write '*'.",
-            '÷' or ':' => " Write '/'.",
-            '%' => " Write a share as a number: 0.2 for 20 %.",
-            '$' or '£' or '€' => " Write amounts without a currency, in its smallest unit.",
-            ';' => " A rule is one condition: join several by 'and' or 'or'.",
-            _ => "",
-        };
-        return Diagnostic.At(Here(1), "syntax", $"The character '{first}' cannot be used here.{hint}");
+        return Diagnostic.At(Here(1), "syntax", $"The character '{first}' cannot be used here.{HintFor(first)}");
     }
+
+    private static string HintFor(char character) => character switch
+    {
+        // What word processors and web pages make of the signs that are meant.
+        '\'' or '‘' or '’' or '“' or '”' or '„' or '«' or '»' => " Put texts in double quotes: \".",
+        '&' or '∧' => " Write 'and'.",
+        '|' or '∨' => " Write 'or'.",
+        '!' or '¬' => " Write 'not', or '!=' for unequal.",
+        '≥' => " Write '>='.",
+        '≤' => " Write '<='.",
+        '≠' => " Write '!='.",
+        '–' or '—' or '−' => " Write '-'.",
+        '×' or '·' => " Write '*'.",
+        '÷' or ':' => " Write '/'.",
+        '%' => " Write a share as a number: 0.2 for 20 %.",
+        '$' or '£' or '€' => " Write amounts without a currency, in its smallest unit.",
+        ';' => " A rule is one condition: join several by 'and' or 'or'.",
+        _ => "",
+    };
 
     private Diagnostic? ReadNumber()
     {

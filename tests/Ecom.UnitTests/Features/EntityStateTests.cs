@@ -154,7 +154,7 @@ public sealed class EntityStateTests
             var back = new EntityState(_set, EntityKind.Customer);
             foreach (var (name, value) in state.Fields())
             {
-                StateCodec.Decode(back, Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
+                StateDecoder.Decode(back, Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
             }
 
             back.Prune();

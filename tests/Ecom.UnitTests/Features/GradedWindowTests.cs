@@ -48,7 +48,7 @@ public sealed class GradedWindowTests
             var read = new EntityState(_set, EntityKind.Customer);
             foreach (var (name, value) in Given.StateOf(_set, [.. events.Reverse()]).Fields().Reverse())
             {
-                StateCodec.Decode(read, Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
+                StateDecoder.Decode(read, Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
             }
 
             Assert.Equal(state.Read(Given.Noon), read.Read(Given.Noon));

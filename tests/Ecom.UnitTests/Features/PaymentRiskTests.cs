@@ -181,7 +181,7 @@ public sealed class PaymentRiskTests
             var read = new EntityState(FraudFeatures.Set, entity.Kind);
             foreach (var (name, value) in states.GetValueOrDefault(entity)?.Fields() ?? read.Fields())
             {
-                StateCodec.Decode(read, Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
+                StateDecoder.Decode(read, Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
             }
 
             return read;

@@ -103,7 +103,7 @@ public sealed class PaymentMatrixTests
             var read = new EntityState(FraudFeatures.Set, kind);
             foreach (var (name, value) in states.GetValueOrDefault(new EntityKey(kind, id))?.Fields() ?? read.Fields())
             {
-                StateCodec.Decode(read, Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
+                StateDecoder.Decode(read, Encoding.UTF8.GetBytes(name), Encoding.UTF8.GetBytes(value));
             }
 
             return read;

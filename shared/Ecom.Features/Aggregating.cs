@@ -1,0 +1,69 @@
+using System.Globalization;
+
+namespace Ecom.Features;
+
+/// <summary>What an event adds to a <see cref="Partial"/> under each kind of aggregation.</summary>
+internal static class Aggregating
+{
+    public static void Add(Partial partial, FeatureDefinition definition, TileLevel[] levels, ShopEvent shopEvent)
+    {
+        if (shopEvent.TakesBack && definition.Aggregation != Aggregation.Count)
+        {
+            return;
+        }
+
+        switch (definition.Aggregation)
+        {
+            case Aggregation.Distinct:
+                partial.See(shopEvent.Text(definition.Of!.Value)!, shopEvent.AtMs);
+                return;
+            case Aggregation.Last:
+                partial.Renew(RegisterOf(definition, shopEvent));
+                return;
+            case Aggregation.TimeSinceLast:
+                partial.SeeAt(shopEvent.AtMs);
+                return;
+        }
+
+        AddToTiles(partial, definition, levels, shopEvent);
+    }
+
+    private static void AddToTiles(
+        Partial partial, FeatureDefinition definition, TileLevel[] levels, ShopEvent shopEvent)
+    {
+        var number = definition.Of is { } field ? shopEvent.Number(field)!.Value : 0;
+        foreach (var level in levels)
+        {
+            var tile = Tile.Holding(level, shopEvent.AtMs);
+            switch (definition.Aggregation)
+            {
+                case Aggregation.Count:
+                    partial.AddCount(tile, shopEvent.TakesBack ? -1 : 1);
+                    break;
+                case Aggregation.Sum:
+                    partial.AddSum(tile, number);
+                    break;
+                case Aggregation.Mean:
+                    partial.AddCount(tile, 1);
+                    partial.AddSum(tile, number);
+                    break;
+                case Aggregation.Max:
+                    partial.Raise(tile, number);
+                    break;
+                case Aggregation.Min:
+                    partial.Raise(tile, ~number);
+                    break;
+                case Aggregation.TimeSinceFirst:
+                    partial.Raise(tile, ~shopEvent.AtMs);
+                    break;
+            }
+        }
+    }
+
+    private static Register RegisterOf(FeatureDefinition definition, ShopEvent shopEvent)
+    {
+        var carried = shopEvent.Text(definition.Of!.Value)
+            ?? shopEvent.Number(definition.Of.Value)!.Value.ToString(CultureInfo.InvariantCulture);
+        return new Register(shopEvent.AtMs, shopEvent.Id, shopEvent.Line, carried);
+    }
+}
