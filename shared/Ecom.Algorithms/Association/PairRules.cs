@@ -51,20 +51,7 @@ public static class PairRules
                 .Select(Distinct),
         ];
         var items = 1 + counted.SelectMany(one => one.Left.Concat(one.Right)).DefaultIfEmpty(-1).Max();
-        var (byItem, right) = (new List<int>[items], new int[items]);
-        for (var at = 0; at < counted.Length; at++)
-        {
-            foreach (var item in counted[at].Left)
-            {
-                (byItem[item] ??= []).Add(at);
-            }
-
-            foreach (var item in counted[at].Right)
-            {
-                right[item]++;
-            }
-        }
-
+        var (byItem, right) = ByItem(counted, items);
         var (rules, tried) = (new List<AssociationRule>(), 0L);
         var together = new int[items];
         for (var item = 0; item < items; item++)
@@ -89,6 +76,26 @@ public static class PairRules
     {
         int[] left = [.. one.Left.Distinct()];
         return new PairCase(left, ReferenceEquals(one.Left, one.Right) ? left : [.. one.Right.Distinct()]);
+    }
+
+    // For each item the cases that have it on the left, and how many have it on the right.
+    private static (List<int>[] Left, int[] Right) ByItem(PairCase[] counted, int items)
+    {
+        var (byItem, right) = (new List<int>[items], new int[items]);
+        for (var at = 0; at < counted.Length; at++)
+        {
+            foreach (var item in counted[at].Left)
+            {
+                (byItem[item] ??= []).Add(at);
+            }
+
+            foreach (var item in counted[at].Right)
+            {
+                right[item]++;
+            }
+        }
+
+        return (byItem, right);
     }
 
     private static List<int> CountRight(PairCase[] cases, List<int> own, int[] together)

@@ -21,18 +21,7 @@ internal sealed class RankedBaskets
     public static RankedBaskets Build(IReadOnlyList<int[]> baskets, int minimumCount)
     {
         var (slots, ends, slotOf, counts) = Distinct(baskets);
-
-        // Count and item in one number: to sort numbers nothing has to be compiled first.
-        var (order, frequent) = (new long[slotOf.Count], 0);
-        foreach (var (item, slot) in slotOf)
-        {
-            if (counts[slot] >= minimumCount)
-            {
-                order[frequent++] = ((long)counts[slot] << 32) | (uint)item;
-            }
-        }
-
-        Array.Sort(order, 0, frequent);
+        var (order, frequent) = Frequent(slotOf, counts, minimumCount);
         var (items, starts, rankOf) = (new int[frequent], new int[frequent + 1], new int[slotOf.Count]);
         Array.Fill(rankOf, -1);
         for (var rank = 0; rank < frequent; rank++)
@@ -72,6 +61,24 @@ internal sealed class RankedBaskets
     {
         var basket = _ranks.AsSpan(_baskets[row].._baskets[row + 1]);
         return basket[(basket.BinarySearch(rank) + 1)..];
+    }
+
+    // The frequent items from rarest to most frequent, and how many they are.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static (long[] Order, int Count) Frequent(Dictionary<int, int> slotOf, int[] counts, int minimumCount)
+    {
+        // Count and item in one number: to sort numbers nothing has to be compiled first.
+        var (order, frequent) = (new long[slotOf.Count], 0);
+        foreach (var (item, slot) in slotOf)
+        {
+            if (counts[slot] >= minimumCount)
+            {
+                order[frequent++] = ((long)counts[slot] << 32) | (uint)item;
+            }
+        }
+
+        Array.Sort(order, 0, frequent);
+        return (order, frequent);
     }
 
     // The items of each basket as slots, an item once a basket, and where each basket ends; the slot of each item, and

@@ -9,13 +9,13 @@ public static class BinaryMetrics
     /// <param name="labels">Whether each is positive; as many.</param>
     public static double Auc(ReadOnlySpan<double> scores, ReadOnlySpan<bool> labels)
     {
-        var order = Descending(scores, labels);
+        var order = ScoreOrder.Descending(scores, labels);
         double wins = 0;
         long positives = 0, negatives = 0;
         for (var begin = 0; begin < order.Length;)
         {
-            var end = EndOfEqual(scores, order, begin);
-            var hits = Positives(labels, order, begin, end);
+            var end = ScoreOrder.EndOfEqual(scores, order, begin);
+            var hits = ScoreOrder.Positives(labels, order, begin, end);
             var misses = end - begin - hits;
             wins += misses * (positives + (hits / 2.0));
             positives += hits;
@@ -32,13 +32,13 @@ public static class BinaryMetrics
     /// <returns>NaN if nothing is positive.</returns>
     public static double AveragePrecision(ReadOnlySpan<double> scores, ReadOnlySpan<bool> labels)
     {
-        var order = Descending(scores, labels);
+        var order = ScoreOrder.Descending(scores, labels);
         double sum = 0;
         long positives = 0;
         for (var begin = 0; begin < order.Length;)
         {
-            var end = EndOfEqual(scores, order, begin);
-            var hits = Positives(labels, order, begin, end);
+            var end = ScoreOrder.EndOfEqual(scores, order, begin);
+            var hits = ScoreOrder.Positives(labels, order, begin, end);
             positives += hits;
             sum += hits * (positives / (double)end);
             begin = end;
@@ -92,7 +92,7 @@ public static class BinaryMetrics
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(share);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(share, 1);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(bins);
-        var order = Descending(scores, labels);
+        var order = ScoreOrder.Descending(scores, labels);
         var judged = (int)Math.Round(share * order.Length);
         double sum = 0;
         for (var bin = 0; bin < bins; bin++)
@@ -104,46 +104,10 @@ public static class BinaryMetrics
                 predicted += probabilities[order[at]];
             }
 
-            sum += Math.Abs(predicted - Positives(labels, order, begin, end)) / Math.Max(1, end - begin);
+            sum += Math.Abs(predicted - ScoreOrder.Positives(labels, order, begin, end)) / Math.Max(1, end - begin);
         }
 
         return sum / bins;
-    }
-
-    /// <summary>Positions of the rows, the highest score first; equal scores stay in the order given.</summary>
-    internal static int[] Descending(ReadOnlySpan<double> scores, ReadOnlySpan<bool> labels)
-    {
-        Check(scores, labels);
-        var keys = new (double Score, int At)[scores.Length];
-        for (var at = 0; at < keys.Length; at++)
-        {
-            keys[at] = (-scores[at], at);
-        }
-
-        Array.Sort(keys);
-        return Array.ConvertAll(keys, key => key.At);
-    }
-
-    private static int EndOfEqual(ReadOnlySpan<double> scores, int[] order, int begin)
-    {
-        var end = begin + 1;
-        while (end < order.Length && scores[order[end]] == scores[order[begin]])
-        {
-            end++;
-        }
-
-        return end;
-    }
-
-    private static int Positives(ReadOnlySpan<bool> labels, int[] order, int begin, int end)
-    {
-        var count = 0;
-        for (var at = begin; at < end; at++)
-        {
-            count += labels[order[at]] ? 1 : 0;
-        }
-
-        return count;
     }
 
     private static void Check(ReadOnlySpan<double> scores, ReadOnlySpan<bool> labels) =>

@@ -63,22 +63,7 @@ public sealed class LogisticTerms : IMarginModel
 
         int[] gaps = [.. Enumerable.Range(0, features).Where(feature => scales[feature].Missing is > 0 and < 1)];
         var width = features + gaps.Length;
-        var table = new float[(long)width * labels.Length];
-        for (var row = 0; row < labels.Length; row++)
-        {
-            var from = rows.Slice(row * features, features);
-            var to = table.AsSpan(row * width, width);
-            for (var feature = 0; feature < features; feature++)
-            {
-                to[feature] = (float)Deviation(from[feature], scales[feature].Mean, scales[feature].Scale);
-            }
-
-            for (var gap = 0; gap < gaps.Length; gap++)
-            {
-                to[features + gap] = float.IsNaN(from[gaps[gap]]) ? 1 : 0;
-            }
-        }
-
+        var table = TableOf(rows, labels.Length, scales, gaps);
         var model = LogisticRegression.Fit(table, width, labels, penalty);
         var terms = new LogisticTerm[features];
         var intercept = model.Margin(new float[width]);
@@ -175,6 +160,30 @@ public sealed class LogisticTerms : IMarginModel
 
     private static double Deviation(float value, double mean, double scale) =>
         float.IsNaN(value) || scale <= 0 ? 0 : Math.Clamp((value - mean) / scale, -Reach, Reach);
+
+    // What the regression is fitted on: the deviation of each value, then whether each feature with gaps is missing.
+    private static float[] TableOf(
+        ReadOnlySpan<float> rows, int count, (double Mean, double Scale, double Missing)[] scales, int[] gaps)
+    {
+        var (features, width) = (scales.Length, scales.Length + gaps.Length);
+        var table = new float[(long)width * count];
+        for (var row = 0; row < count; row++)
+        {
+            var from = rows.Slice(row * features, features);
+            var to = table.AsSpan(row * width, width);
+            for (var feature = 0; feature < features; feature++)
+            {
+                to[feature] = (float)Deviation(from[feature], scales[feature].Mean, scales[feature].Scale);
+            }
+
+            for (var gap = 0; gap < gaps.Length; gap++)
+            {
+                to[features + gap] = float.IsNaN(from[gaps[gap]]) ? 1 : 0;
+            }
+        }
+
+        return table;
+    }
 
     private static (double Mean, double Scale, double Missing) ScaleOf(
         ReadOnlySpan<float> rows, int features, int feature)

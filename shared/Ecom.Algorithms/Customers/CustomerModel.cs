@@ -12,7 +12,6 @@ namespace Ecom.Algorithms.Customers;
 public sealed class CustomerModel
 {
     private const string Format = "customer-model-1";
-    private const int Reasons = 3;
 
     /// <summary>For so many days it answers.</summary>
     public required int Days { get; init; }
@@ -70,8 +69,8 @@ public sealed class CustomerModel
             buys,
             buys <= 0.5 ? 0 : ofBuyer * Math.Exp(Spread * NormalDistribution.Quantile(1 - (0.5 / buys))),
             buys * ofBuyer * MeanFactor,
-            ReasonsOf(row, terms),
-            ReasonsOf(row, spending));
+            CustomerReasons.Of(row, terms),
+            CustomerReasons.Of(row, spending));
     }
 
     /// <summary>Probability to buy and mean spend, without the reasons, which take most of the time.</summary>
@@ -146,30 +145,5 @@ public sealed class CustomerModel
         var usual = 1 / (1 + Math.Exp(-margin));
         var buys = 1 - Math.Pow(1 - usual, Season);
         return (usual, buys, Math.Exp(logSpend) * Season * usual / buys);
-    }
-
-    private static CustomerReason[] ReasonsOf(ReadOnlySpan<float> row, ReadOnlySpan<double> contributions)
-    {
-        Span<double> weights = stackalloc double[row.Length];
-        weights.Clear();
-        for (var at = 0; at < row.Length; at++)
-        {
-            weights[CustomerRow.ToldAs[at]] += contributions[at];
-        }
-
-        var reasons = new CustomerReason[Reasons];
-        for (var rank = 0; rank < Reasons; rank++)
-        {
-            var most = 0;
-            for (var at = 1; at < weights.Length; at++)
-            {
-                most = Math.Abs(weights[at]) > Math.Abs(weights[most]) ? at : most;
-            }
-
-            reasons[rank] = new CustomerReason(CustomerRow.Names[most], Math.Exp(row[most]) - 1, weights[most]);
-            weights[most] = 0;
-        }
-
-        return reasons;
     }
 }

@@ -66,8 +66,14 @@ public static class CustomerRow
             return false;
         }
 
-        var known = orders[..count];
-        var sums = default(Sums);
+        FillOrders(row, orders[..count], nowMs);
+        return true;
+    }
+
+    private static void FillOrders(Span<float> row, ReadOnlySpan<CustomerOrder> known, long nowMs)
+    {
+        var count = known.Length;
+        var sums = default(OrderSums);
         var windows = row[^(2 * _windows.Length)..];
         windows.Clear();
         foreach (var order in known)
@@ -92,8 +98,6 @@ public static class CustomerRow
         {
             row[at] = (float)Math.Log(1 + (at < values.Length ? values[at] : row[at]));
         }
-
-        return true;
     }
 
     private static void FillVisits(Span<float> row, ReadOnlySpan<CustomerVisit> visits, long nowMs)
@@ -125,32 +129,6 @@ public static class CustomerRow
         for (var at = 0; at < counts.Length; at++)
         {
             row[2 + at] = (float)Math.Log(1 + counts[at]);
-        }
-    }
-
-    private struct Sums
-    {
-        private long _lastDay;
-
-        public double Value { get; private set; }
-
-        public double Greatest { get; private set; }
-
-        public double Lines { get; private set; }
-
-        public double Units { get; private set; }
-
-        public int Days { get; private set; }
-
-        public void Add(in CustomerOrder order)
-        {
-            var day = (long)(order.AtMs / Day) + 1;
-            Days += day == _lastDay ? 0 : 1;
-            _lastDay = day;
-            Value += order.Value;
-            Greatest = Math.Max(Greatest, order.Value);
-            Lines += order.Lines;
-            Units += order.Units;
         }
     }
 }

@@ -19,9 +19,7 @@ public static class Backtest
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Season, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Origins, 1, nameof(options));
 
-        var last = series.Length - options.Horizon;
-        var first = Math.Max(last - options.Origins + 1, options.MinimumHistory ?? (2 * options.Season));
-        first = Math.Min(first, last);
+        var (first, last) = Origins(series.Length, options);
         var errors = new List<double[]>();
         var (absolute, squared, actual, signed) = (0.0, 0.0, 0.0, 0.0);
         for (var origin = first; origin <= last && origin >= 1; origin++)
@@ -56,6 +54,14 @@ public static class Backtest
             Coverage80 = within80,
             Coverage95 = within95,
         };
+    }
+
+    // The newest origins that have a whole horizon after them and enough history before; at least the last of them.
+    private static (int First, int Last) Origins(int length, BacktestOptions options)
+    {
+        var last = length - options.Horizon;
+        var first = Math.Max(last - options.Origins + 1, options.MinimumHistory ?? (2 * options.Season));
+        return (Math.Min(first, last), last);
     }
 
     // Mean absolute and squared error of repeating the season; of repeating the last value when it is too short.

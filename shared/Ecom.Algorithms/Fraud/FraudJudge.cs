@@ -38,7 +38,7 @@ public sealed class FraudJudge(int[] days, int[] cards, bool[] labels)
     /// <param name="seed">Seed of the resampling.</param>
     public ConfidenceInterval Gain(double[] scores, double[] others, int seed)
     {
-        var (own, theirs) = (BinaryMetrics.Descending(scores, labels), BinaryMetrics.Descending(others, labels));
+        var (own, theirs) = (ScoreOrder.Descending(scores, labels), ScoreOrder.Descending(others, labels));
         var (random, drawn) = (new Random(seed), new int[cards.Length == 0 ? 0 : cards.Max() + 1]);
         int[] known = [.. cards.Distinct()];
         var gains = new double[Resamples];

@@ -10,11 +10,11 @@ namespace Ecom.Algorithms.Fraud;
 /// </remarks>
 public sealed class IsolationForest
 {
-    private readonly Node[] _nodes;
+    private readonly IsolationNode[] _nodes;
     private readonly int[] _roots;
     private readonly double _expected;
 
-    private IsolationForest(Node[] nodes, int[] roots, int features, double expected)
+    private IsolationForest(IsolationNode[] nodes, int[] roots, int features, double expected)
     {
         (_nodes, _roots, Features, _expected) = (nodes, roots, features, expected);
     }
@@ -37,7 +37,7 @@ public sealed class IsolationForest
         var count = rows.Length / features;
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 2, nameof(rows));
         var size = Math.Min(sample, count);
-        var (nodes, roots, random) = (new List<Node>(), new int[trees], new Random(seed));
+        var (nodes, roots, random) = (new List<IsolationNode>(), new int[trees], new Random(seed));
         var table = new float[size * features];
         var most = (int)Math.Ceiling(Math.Log2(size));
         for (var tree = 0; tree < trees; tree++)
@@ -53,10 +53,10 @@ public sealed class IsolationForest
 
             roots[tree] = nodes.Count;
             nodes.Add(default);
-            Grow(nodes, roots[tree], table, features, [.. Enumerable.Range(0, size)], 0, most, random);
+            IsolationTree.Grow(nodes, roots[tree], table, features, [.. Enumerable.Range(0, size)], 0, most, random);
         }
 
-        return new IsolationForest([.. nodes], roots, features, ExpectedPath(size));
+        return new IsolationForest([.. nodes], roots, features, IsolationTree.ExpectedPath(size));
     }
 
     /// <summary>The anomaly score of a row, above 0 to 1.</summary>
@@ -116,10 +116,11 @@ public sealed class IsolationForest
             root = reader.ReadInt32();
         }
 
-        var nodes = new List<Node>();
+        var nodes = new List<IsolationNode>();
         for (var at = 0; at < nodeCount; at++)
         {
-            var node = new Node(reader.ReadInt32(), reader.ReadSingle(), reader.ReadInt32(), reader.ReadDouble());
+            var node = new IsolationNode(
+                reader.ReadInt32(), reader.ReadSingle(), reader.ReadInt32(), reader.ReadDouble());
             nodes.Add(!double.IsFinite(node.Path) || node.Feature >= features
                 || (node.Feature >= 0 && (node.Left <= at || node.Left >= nodeCount - 1))
                 ? throw new InvalidDataException($"Node {at} of the isolation forest is not sound.") : node);
@@ -130,50 +131,5 @@ public sealed class IsolationForest
             : throw new InvalidDataException("A root of the isolation forest is not there.");
     }
 
-    // The mean path of an unsuccessful search in a binary tree of so many.
-    private static double ExpectedPath(int count) => count switch
-    {
-        <= 1 => 0,
-        2 => 1,
-        _ => (2 * (Math.Log(count - 1) + 0.5772156649015329)) - (2.0 * (count - 1) / count),
-    };
-
     private static float Known(float value) => float.IsNaN(value) ? -1 : value;
-
-    private static void Grow(
-        List<Node> nodes, int at, float[] table, int features, int[] rows, int depth, int most, Random random)
-    {
-        var feature = depth < most && rows.Length > 1 ? Choose(table, features, rows, random) : -1;
-        if (feature < 0)
-        {
-            nodes[at] = new Node(-1, 0, 0, depth + ExpectedPath(rows.Length));
-            return;
-        }
-
-        var values = Array.ConvertAll(rows, row => table[(row * features) + feature]);
-        var (least, greatest) = (values.Min(), values.Max());
-        var cut = least + ((greatest - least) * (1 - random.NextSingle()));
-        cut = cut > least ? cut : greatest;
-        var left = nodes.Count;
-        nodes[at] = new Node(feature, cut, left, 0);
-        nodes.Add(default);
-        nodes.Add(default);
-        var below = Array.FindAll(rows, row => table[(row * features) + feature] < cut);
-        var above = Array.FindAll(rows, row => table[(row * features) + feature] >= cut);
-        Grow(nodes, left, table, features, below, depth + 1, most, random);
-        Grow(nodes, left + 1, table, features, above, depth + 1, most, random);
-    }
-
-    // A random feature among those that differ.
-    private static int Choose(float[] table, int features, int[] rows, Random random)
-    {
-        var order = Enumerable.Range(0, features).ToArray();
-        random.Shuffle(order);
-        return Array.Find(
-            [.. order.Where(feature => rows.Any(
-                row => table[(row * features) + feature] != table[(rows[0] * features) + feature])), -1],
-            _ => true);
-    }
-
-    private readonly record struct Node(int Feature, float Cut, int Left, double Path);
 }

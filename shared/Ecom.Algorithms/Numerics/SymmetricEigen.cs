@@ -15,7 +15,7 @@ internal static class SymmetricEigen
     {
         var z = (double[])matrix.Clone();
         var (d, e) = (new double[n], new double[n]);
-        Tridiagonalise(z, n, d, e);
+        Householder.Tridiagonalise(z, n, d, e);
         Diagonalise(z, n, d, e);
         var order = Enumerable.Range(0, n).OrderByDescending(at => d[at]).ToArray();
         var vectors = new double[n * n];
@@ -28,110 +28,6 @@ internal static class SymmetricEigen
         }
 
         return (Array.ConvertAll(order, at => d[at]), vectors);
-    }
-
-    private static void Tridiagonalise(double[] z, int n, double[] d, double[] e)
-    {
-        for (var i = n - 1; i > 0; i--)
-        {
-            var scale = 0.0;
-            for (var k = 0; k < i; k++)
-            {
-                scale += Math.Abs(z[(i * n) + k]);
-            }
-
-            d[i] = 0;
-            if (i == 1 || scale == 0)
-            {
-                e[i] = z[(i * n) + i - 1];
-                continue;
-            }
-
-            d[i] = Reflect(z, n, e, i, scale);
-        }
-
-        d[0] = 0;
-        e[0] = 0;
-        for (var i = 0; i < n; i++)
-        {
-            Accumulate(z, n, d, i);
-        }
-    }
-
-    private static double Reflect(double[] z, int n, double[] e, int i, double scale)
-    {
-        var h = 0.0;
-        for (var k = 0; k < i; k++)
-        {
-            z[(i * n) + k] /= scale;
-            h += z[(i * n) + k] * z[(i * n) + k];
-        }
-
-        var f = z[(i * n) + i - 1];
-        var g = f >= 0 ? -Math.Sqrt(h) : Math.Sqrt(h);
-        e[i] = scale * g;
-        h -= f * g;
-        z[(i * n) + i - 1] = f - g;
-        f = 0;
-        for (var j = 0; j < i; j++)
-        {
-            z[(j * n) + i] = z[(i * n) + j] / h;
-            g = 0;
-            for (var k = 0; k <= j; k++)
-            {
-                g += z[(j * n) + k] * z[(i * n) + k];
-            }
-
-            for (var k = j + 1; k < i; k++)
-            {
-                g += z[(k * n) + j] * z[(i * n) + k];
-            }
-
-            e[j] = g / h;
-            f += e[j] * z[(i * n) + j];
-        }
-
-        var half = f / (h + h);
-        for (var j = 0; j < i; j++)
-        {
-            f = z[(i * n) + j];
-            g = e[j] - (half * f);
-            e[j] = g;
-            for (var k = 0; k <= j; k++)
-            {
-                z[(j * n) + k] -= (f * e[k]) + (g * z[(i * n) + k]);
-            }
-        }
-
-        return h;
-    }
-
-    private static void Accumulate(double[] z, int n, double[] d, int i)
-    {
-        if (d[i] != 0)
-        {
-            for (var j = 0; j < i; j++)
-            {
-                var g = 0.0;
-                for (var k = 0; k < i; k++)
-                {
-                    g += z[(i * n) + k] * z[(k * n) + j];
-                }
-
-                for (var k = 0; k < i; k++)
-                {
-                    z[(k * n) + j] -= g * z[(k * n) + i];
-                }
-            }
-        }
-
-        d[i] = z[(i * n) + i];
-        z[(i * n) + i] = 1;
-        for (var j = 0; j < i; j++)
-        {
-            z[(j * n) + i] = 0;
-            z[(i * n) + j] = 0;
-        }
     }
 
     private static void Diagonalise(double[] z, int n, double[] d, double[] e)

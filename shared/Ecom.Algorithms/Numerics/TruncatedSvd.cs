@@ -1,4 +1,3 @@
-using System.Buffers;
 using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Algorithms.Numerics;
@@ -11,9 +10,6 @@ namespace Ecom.Algorithms.Numerics;
 internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
 {
     private const int Oversampling = 32;
-
-    // Of products in single precision, as a share of the mean squared length of a column.
-    private const double Rounding = 1e-7;
 
     /// <summary>Randomised subspace iteration.</summary>
     /// <remarks>
@@ -49,7 +45,7 @@ internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
         // Each is some hundred megabytes for large data: made once, used in all passes.
         var image = new float[basis.Length];
         var between = new float[(long)matrix.UserCount * width];
-        Orthonormalise(basis, n, width, threads);
+        CholeskyQr.Orthonormalise(basis, n, width, threads);
         for (var pass = 0; pass < iterations; pass++)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -58,7 +54,7 @@ internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
             if (pass + 1 < iterations)
             {
                 (basis, image) = (image, basis);
-                Orthonormalise(basis, n, width, threads);
+                CholeskyQr.Orthonormalise(basis, n, width, threads);
             }
         }
 
@@ -69,7 +65,7 @@ internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
     private static TruncatedSvd Turn(float[] basis, float[] image, int n, int width, int rank, int threads)
     {
         var length = Numerics.Vectors.Padded(rank);
-        var (values, vectors) = SymmetricEigen.Of(Gram(basis, image, n, width, threads), width);
+        var (values, vectors) = SymmetricEigen.Of(CholeskyQr.Gram(basis, image, n, width, threads), width);
         var turned = new float[width * length];
         var singular = new float[rank];
         for (var column = 0; column < rank; column++)
@@ -86,117 +82,5 @@ internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
         Array.Clear(right);
         DenseMatrix.MultiplyAdd(basis, width, turned, length, right, length, n, rank, width, 1, threads);
         return new TruncatedSvd(singular, right, length);
-    }
-
-    // Cholesky QR, twice: the second pass takes out what rounding left of the first.
-    private static void Orthonormalise(float[] basis, int n, int width, int threads)
-    {
-        for (var pass = 0; pass < 2; pass++)
-        {
-            var gram = Gram(basis, basis, n, width, threads);
-            var inverse = InverseOfFactor(gram, width);
-            DenseMatrix.MultiplyInPlace(basis, n, inverse, width, threads);
-        }
-    }
-
-    // AᵀB in double precision sums of fixed blocks.
-    private static double[] Gram(float[] a, float[] b, int n, int width, int threads)
-    {
-        const int BlockRows = 2_048;
-        var blocks = (n + BlockRows - 1) / BlockRows;
-        var parts = new float[blocks][];
-        Parallel.For(0, blocks, new ParallelOptions { MaxDegreeOfParallelism = threads }, block =>
-        {
-            var from = block * BlockRows;
-            var rows = Math.Min(BlockRows, n - from);
-            var left = ArrayPool<float>.Shared.Rent(width * rows);
-            for (var row = 0; row < rows; row++)
-            {
-                for (var column = 0; column < width; column++)
-                {
-                    left[(column * rows) + row] = a[((from + row) * width) + column];
-                }
-            }
-
-            var part = ArrayPool<float>.Shared.Rent(width * width);
-            part.AsSpan(0, width * width).Clear();
-            DenseMatrix.MultiplyAdd(left, rows, b.AsMemory(from * width), width, part, width, width, width, rows);
-            parts[block] = part;
-            ArrayPool<float>.Shared.Return(left);
-        });
-
-        var sum = new double[width * width];
-        foreach (var part in parts)
-        {
-            for (var at = 0; at < sum.Length; at++)
-            {
-                sum[at] += part[at];
-            }
-
-            ArrayPool<float>.Shared.Return(part);
-        }
-
-        return sum;
-    }
-
-    // The inverse of Lᵀ where gram = L Lᵀ, so that basis · inverse has orthonormal columns.
-    private static float[] InverseOfFactor(double[] gram, int width)
-    {
-        var trace = 0.0;
-        for (var at = 0; at < width; at++)
-        {
-            trace += gram[(at * width) + at];
-        }
-
-        // What depends on the columns before it, up to rounding, is no direction of its own: it becomes zero.
-        var isDependent = new bool[width];
-        var factor = new double[width * width];
-        for (var row = 0; row < width; row++)
-        {
-            for (var column = 0; column <= row; column++)
-            {
-                if (isDependent[column])
-                {
-                    continue;
-                }
-
-                var rest = gram[(row * width) + column];
-                for (var at = 0; at < column; at++)
-                {
-                    rest -= factor[(row * width) + at] * factor[(column * width) + at];
-                }
-
-                isDependent[row] = column == row && rest <= trace * Rounding / width;
-                factor[(row * width) + column] = column < row ? rest / factor[(column * width) + column]
-                    : isDependent[row] ? 0
-                    : Math.Sqrt(rest);
-            }
-        }
-
-        var inverse = new double[width * width];
-        for (var column = 0; column < width; column++)
-        {
-            for (var row = column; row < width; row++)
-            {
-                var value = row == column ? 1.0 : 0;
-                for (var at = column; at < row; at++)
-                {
-                    value -= factor[(row * width) + at] * inverse[(at * width) + column];
-                }
-
-                inverse[(row * width) + column] = isDependent[row] ? 0 : value / factor[(row * width) + row];
-            }
-        }
-
-        var transposed = new float[width * width];
-        for (var row = 0; row < width; row++)
-        {
-            for (var column = 0; column < width; column++)
-            {
-                transposed[(column * width) + row] = (float)inverse[(row * width) + column];
-            }
-        }
-
-        return transposed;
     }
 }

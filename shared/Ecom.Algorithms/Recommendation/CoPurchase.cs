@@ -64,23 +64,8 @@ public sealed class CoPurchase : IRecommender
             counts[item] = byItem.ItemsOf(item).Length;
         }
 
-        var partners = new ScoredItem[ids.Length][];
-        var together = new ScoredItem[ids.Length][];
-        var pairs = new int[ids.Length];
-        for (var item = 0; item < ids.Length; item++)
-        {
-            cancellation.ThrowIfCancellationRequested();
-            var others = CountPairs(item, units, byItem, pairs);
-            var values = others.ConvertAll(other => Value(
-                new PairEvidence(pairs[other], counts[item], counts[other], units.UserCount), options));
-            var best = TopItems.Select([.. values], options.Neighbours, floor: 0, exclude: []);
-            partners[item] = Array.ConvertAll(best, one => one with { Item = others[one.Item] });
-            together[item] = Array.ConvertAll(partners[item], one => one with { Score = pairs[one.Item] });
-            others.ForEach(other => pairs[other] = 0);
-        }
-
-        return new CoPurchase(
-            ids, options.Unit, NeighbourRows.Of(partners), NeighbourRows.Of(together), counts, units.UserCount);
+        var (partners, together) = CoPurchaseCounting.Partners(units, byItem, counts, options, cancellation);
+        return new CoPurchase(ids, options.Unit, partners, together, counts, units.UserCount);
     }
 
     /// <summary>The counts of a pair, or null when the second is not a partner of the first.</summary>
@@ -152,39 +137,5 @@ public sealed class CoPurchase : IRecommender
         var partners = NeighbourRows.Read(reader, itemIds.Length);
         return new CoPurchase(
             itemIds, unit, partners, NeighbourRows.Read(reader, itemIds.Length), counts, total);
-    }
-
-    // Fills the counts of an item's partners and answers who they are, ascending.
-    private static List<int> CountPairs(int item, Interactions units, Interactions byItem, int[] pairs)
-    {
-        var others = new List<int>();
-        foreach (var unit in byItem.ItemsOf(item))
-        {
-            foreach (var other in units.ItemsOf(unit))
-            {
-                if (other != item && pairs[other]++ == 0)
-                {
-                    others.Add(other);
-                }
-            }
-        }
-
-        others.Sort();
-        return others;
-    }
-
-    private static float Value(PairEvidence pair, CoPurchaseOptions options)
-    {
-        if (pair.Together < options.LeastTogether || pair.Lift <= 1)
-        {
-            return 0;
-        }
-
-        return (float)(options.Measure switch
-        {
-            CoPurchaseMeasure.Confidence => pair.Confidence,
-            CoPurchaseMeasure.Cosine => pair.Together / Math.Sqrt((double)pair.WithItem * pair.WithOther),
-            _ => pair.LogLikelihoodRatio,
-        });
     }
 }

@@ -99,7 +99,7 @@ public sealed class ItemSimilarity : IRecommender
             MaxDegreeOfParallelism = Math.Max(1, threads),
             CancellationToken = cancellation,
         };
-        Parallel.For(0, itemIds.Length, parallel, () => new Accumulator(itemIds.Length), (item, _, sums) =>
+        Parallel.For(0, itemIds.Length, parallel, () => new SimilaritySums(itemIds.Length), (item, _, sums) =>
         {
             sums.Add(item, left, right);
             rows[item] = sums.Take(item, scale, neighbours);
@@ -128,57 +128,5 @@ public sealed class ItemSimilarity : IRecommender
         }
 
         return new ItemSimilarity(kind, ids, starts, neighbours, similarities);
-    }
-
-    /// <summary>Sums of one source item; all zero between two sources.</summary>
-    private sealed class Accumulator(int items)
-    {
-        private readonly float[] _sums = new float[items];
-        private readonly int[] _touched = new int[items];
-        private readonly float[] _scores = new float[items];
-        private int _count;
-
-        public void Add(int item, Interactions left, Interactions right)
-        {
-            var users = left.ItemsOf(item);
-            var weights = left.WeightsOf(item);
-            for (var u = 0; u < users.Length; u++)
-            {
-                var targets = right.ItemsOf(users[u]);
-                var values = right.WeightsOf(users[u]);
-                for (var at = 0; at < targets.Length; at++)
-                {
-                    ref var sum = ref _sums[targets[at]];
-                    if (sum == 0)
-                    {
-                        _touched[_count++] = targets[at];
-                    }
-
-                    sum += weights[u] * values[at];
-                }
-            }
-        }
-
-        public ScoredItem[] Take(int item, Func<int, int, float, float> scale, int neighbours)
-        {
-            _sums[item] = 0;
-            var touched = _touched.AsSpan(0, _count);
-            touched.Sort();
-            for (var at = 0; at < touched.Length; at++)
-            {
-                ref var sum = ref _sums[touched[at]];
-                _scores[at] = sum > 0 ? scale(item, touched[at], sum) : 0;
-                sum = 0;
-            }
-
-            var best = TopItems.Select(_scores.AsSpan(0, _count), neighbours, floor: 0, exclude: []);
-            for (var place = 0; place < best.Length; place++)
-            {
-                best[place] = best[place] with { Item = touched[best[place].Item] };
-            }
-
-            _count = 0;
-            return best;
-        }
     }
 }

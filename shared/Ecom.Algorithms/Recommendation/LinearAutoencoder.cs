@@ -75,7 +75,7 @@ public sealed class LinearAutoencoder : IRecommender
             diagonal += options.Regularisation + (options.Dropout * diagonal);
         }
 
-        DenseMatrix.Invert(matrix, n, options.Threads, cancellation);
+        GaussJordan.Invert(matrix, n, options.Threads, cancellation);
         var scale = new float[n];
         for (var item = 0; item < n; item++)
         {

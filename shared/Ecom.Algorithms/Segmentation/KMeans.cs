@@ -23,11 +23,11 @@ public static class KMeans
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Iterations, 1, nameof(options));
 
         var random = new Random(options.Seed);
-        var best = new Run(points, dimensions);
+        var best = new Run(points, dimensions, []);
         for (var restart = 0; restart < options.Restarts; restart++)
         {
-            var run = new Run(points, dimensions);
-            run.Start(options.Clusters, random);
+            var start = new KMeansStart(points, dimensions).Centroids(options.Clusters, random);
+            var run = new Run(points, dimensions, start);
             run.Descend(options.Iterations);
             if (restart == 0 || run.Inertia < best.Inertia)
             {
@@ -38,46 +38,12 @@ public static class KMeans
         return best.ToClustering();
     }
 
-    private sealed class Run(double[] points, int dimensions)
+    private sealed class Run(double[] points, int dimensions, List<double[]> centroids)
     {
         private readonly int _count = points.Length / dimensions;
         private readonly int[] _labels = new int[points.Length / dimensions];
-        private readonly List<double[]> _centroids = [];
 
         public double Inertia { get; private set; } = double.PositiveInfinity;
-
-        public void Start(int clusters, Random random)
-        {
-            if (_count == 0)
-            {
-                return;
-            }
-
-            var nearest = new double[_count];
-            Array.Fill(nearest, double.PositiveInfinity);
-            var chosen = random.Next(_count);
-            while (true)
-            {
-                _centroids.Add(Point(chosen).ToArray());
-                nearest = Nearer(nearest, chosen);
-                var total = nearest.Sum();
-                if (_centroids.Count == clusters || total <= 0)
-                {
-                    return;
-                }
-
-                var (lowest, candidates) = (double.PositiveInfinity, 2 + (int)Math.Log(clusters));
-                for (var attempt = 0; attempt < candidates; attempt++)
-                {
-                    var candidate = Draw(nearest, total, random);
-                    var potential = Nearer(nearest, candidate).Sum();
-                    if (potential < lowest)
-                    {
-                        (chosen, lowest) = (candidate, potential);
-                    }
-                }
-            }
-        }
 
         public void Descend(int iterations)
         {
@@ -97,8 +63,8 @@ public static class KMeans
 
         public Clustering ToClustering()
         {
-            var order = Enumerable.Range(0, _centroids.Count)
-                .OrderBy(cluster => _centroids[cluster], Comparer<double[]>.Create(
+            var order = Enumerable.Range(0, centroids.Count)
+                .OrderBy(cluster => centroids[cluster], Comparer<double[]>.Create(
                     (x, y) => x.AsSpan().SequenceCompareTo(y)))
                 .ToArray();
             var place = new int[order.Length];
@@ -109,7 +75,7 @@ public static class KMeans
 
             return new Clustering
             {
-                Centroids = Array.ConvertAll(order, cluster => _centroids[cluster]),
+                Centroids = Array.ConvertAll(order, cluster => centroids[cluster]),
                 Labels = Array.ConvertAll(_labels, label => place[label]),
                 Inertia = Inertia,
             };
@@ -121,9 +87,9 @@ public static class KMeans
             for (var point = 0; point < _count; point++)
             {
                 var (label, least) = (0, double.PositiveInfinity);
-                for (var cluster = 0; cluster < _centroids.Count; cluster++)
+                for (var cluster = 0; cluster < centroids.Count; cluster++)
                 {
-                    var distance = Distance.Squared(Point(point), _centroids[cluster]);
+                    var distance = Distance.Squared(Point(point), centroids[cluster]);
                     if (distance < least)
                     {
                         (label, least) = (cluster, distance);
@@ -140,8 +106,8 @@ public static class KMeans
         // A cluster that lost its last point keeps its centre.
         private void Centre()
         {
-            var sizes = new int[_centroids.Count];
-            var sums = new double[_centroids.Count * dimensions];
+            var sizes = new int[centroids.Count];
+            var sums = new double[centroids.Count * dimensions];
             for (var point = 0; point < _count; point++)
             {
                 sizes[_labels[point]]++;
@@ -155,42 +121,11 @@ public static class KMeans
             {
                 for (var axis = 0; axis < dimensions && sizes[cluster] > 0; axis++)
                 {
-                    _centroids[cluster][axis] = sums[(cluster * dimensions) + axis] / sizes[cluster];
+                    centroids[cluster][axis] = sums[(cluster * dimensions) + axis] / sizes[cluster];
                 }
             }
         }
 
         private ReadOnlySpan<double> Point(int point) => points.AsSpan(point * dimensions, dimensions);
-
-        private double[] Nearer(double[] nearest, int centre)
-        {
-            var nearer = new double[_count];
-            for (var point = 0; point < _count; point++)
-            {
-                nearer[point] = Math.Min(nearest[point], Distance.Squared(Point(point), Point(centre)));
-            }
-
-            return nearer;
-        }
-
-        private static int Draw(double[] weights, double total, Random random)
-        {
-            var left = random.NextDouble() * total;
-            var last = 0;
-            for (var point = 0; point < weights.Length; point++)
-            {
-                if (weights[point] > 0)
-                {
-                    last = point;
-                    left -= weights[point];
-                    if (left < 0)
-                    {
-                        break;
-                    }
-                }
-            }
-
-            return last;
-        }
     }
 }

@@ -55,7 +55,7 @@ public sealed record SegmentModel
             ],
             Choices = [.. fitted.Select(one => one.Choice)],
         };
-        return options.NewDays is { } days && rows.Count > 0 ? model.WithNew(rows, days) : model;
+        return options.NewDays is { } days && rows.Count > 0 ? NewcomerSegment.AddTo(model, rows, days) : model;
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
@@ -103,44 +103,7 @@ public sealed record SegmentModel
         return segments.MinBy(segment => Distance.Squared(point, segment.Centroid));
     }
 
-    // Sets new customers apart, and sees to it that there is a true name for everybody else, and one for good customers
-    // who stay away. Other segments without customers are left out, unless all customers are new.
-    private SegmentModel WithNew(IReadOnlyCollection<RfmValues> rows, int days)
-    {
-        RfmValues[] fresh = [.. rows.Where(row => row.AgeDays <= days)];
-        var centre = fresh.Length == 0
-            ? SegmentNames.PositionOf(SegmentNames.New)
-            : [.. Enumerable.Range(0, RfmScaling.Dimensions).Select(
-                axis => fresh.Average(row => Scaling.Transform(row)[axis]))];
-        var names = Segments.Select(segment => segment.Name).ToHashSet();
-        string[][] needed = [SegmentNames.OfAnyActive, SegmentNames.OfAnyLapsed, [SegmentNames.AtRisk]];
-        var added = needed.Where(any => !any.Any(names.Contains)).Select(any => any[0]).ToArray();
-        var model = this with
-        {
-            NewDays = days,
-            LapsedDays = Math.Max(days + 1, (int)Math.Ceiling(Math.Exp(Scaling.Means[0]) - 1)),
-            Segments =
-            [
-                new Segment(SegmentNames.New, centre, fresh.Length),
-                .. Segments.Where(segment => !IsNew(segment))
-                    .Concat(added.Select(name => new Segment(name, SegmentNames.PositionOf(name), 0)))
-                    .OrderBy(segment => segment.Centroid[0]),
-            ],
-        };
-        var sizes = rows.CountBy(row => model.Assign(row).Name).ToDictionary();
-        return model with
-        {
-            Segments =
-            [
-                .. model.Segments
-                    .Select(segment => segment with { Customers = sizes.GetValueOrDefault(segment.Name) })
-                    .Where(segment => segment.Customers > 0 || fresh.Length == rows.Count || IsNew(segment)
-                        || needed.Any(any => any.Contains(segment.Name))),
-            ],
-        };
-    }
-
-    private static bool IsNew(Segment segment) => segment.Name == SegmentNames.New;
+    internal static bool IsNew(Segment segment) => segment.Name == SegmentNames.New;
 
     private static (SegmentChoice Choice, Clustering Clustering) Try(
         double[] points, int count, SegmentModelOptions options)

@@ -53,7 +53,7 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
             var recipe = recipes[at];
             var like = Enumerable.Range(0, at).FirstOrDefault(other => recipe.HasDirectionsOf(recipes[other]), -1);
             fitted[at] = like >= 0 && fitted[like] is SpectralFilter filter
-                ? filter.With(recipe.Spectrum(threads, seed))
+                ? filter.With(RecipeOptions.Spectrum(recipe, threads, seed))
                 : recipe.Fit(data, threads, seed, cancellation);
         }
 
@@ -61,24 +61,26 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
     }
 
     private bool HasDirectionsOf(Recipe other) => Kind == SpectralFilter.KindName && Kind == other.Kind
-        && Spectrum(1, 0).Rank == other.Spectrum(1, 0).Rank;
+        && RecipeOptions.Spectrum(this, 1, 0).Rank == RecipeOptions.Spectrum(other, 1, 0).Rank;
 
     private IRecommender FitOne(TrainingSet data, int threads, int seed, CancellationToken cancellation)
     {
         return Kind switch
         {
             Popularity.KindName => Popularity.Fit(data.Matrix, data.ItemIds),
-            ItemNeighbours.KindName => ItemNeighbours.Fit(data.Matrix, data.ItemIds, Neighbours(threads), cancellation),
-            RandomWalk.KindName => RandomWalk.Fit(data.Matrix, data.ItemIds, Walk(threads), cancellation),
-            UserNeighbours.KindName => UserNeighbours.Fit(data.Matrix, data.ItemIds, Users()),
+            ItemNeighbours.KindName => ItemNeighbours.Fit(
+                data.Matrix, data.ItemIds, RecipeOptions.Neighbours(this, threads), cancellation),
+            RandomWalk.KindName => RandomWalk.Fit(
+                data.Matrix, data.ItemIds, RecipeOptions.Walk(this, threads), cancellation),
+            UserNeighbours.KindName => UserNeighbours.Fit(data.Matrix, data.ItemIds, RecipeOptions.Users(this)),
             PairwiseRanking.KindName => PairwiseRanking.Fit(
-                data.Matrix, data.ItemIds, Pairs(seed), cancellation),
+                data.Matrix, data.ItemIds, RecipeOptions.Pairs(this, seed), cancellation),
             LinearAutoencoder.KindName => LinearAutoencoder.Fit(
-                data.Matrix, data.ItemIds, Autoencoder(threads), cancellation),
+                data.Matrix, data.ItemIds, RecipeOptions.Autoencoder(this, threads), cancellation),
             AlternatingLeastSquares.KindName => AlternatingLeastSquares.Fit(
-                data.Matrix, data.ItemIds, Factors(threads, seed), cancellation),
+                data.Matrix, data.ItemIds, RecipeOptions.Factors(this, threads, seed), cancellation),
             SpectralFilter.KindName => SpectralFilter.Fit(
-                data.Matrix, data.ItemIds, Spectrum(threads, seed), cancellation),
+                data.Matrix, data.ItemIds, RecipeOptions.Spectrum(this, threads, seed), cancellation),
             ContentSimilarity.KindName => ContentSimilarity.Fit(
                 data.Attributes ?? throw new ArgumentException("Nothing is known of the items.", nameof(data)),
                 data.ItemIds),
@@ -97,63 +99,4 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
         this with { Parameters = new Dictionary<string, double>(Parameters) { [name] = value } };
 
     internal double Value(string name, double missing) => Parameters.GetValueOrDefault(name, missing);
-
-    private ItemNeighboursOptions Neighbours(int threads) => new()
-    {
-        Weighting = (NeighbourWeighting)(int)Value("weighting", (int)NeighbourWeighting.TfIdf),
-        Neighbours = (int)Value("neighbours", 100),
-        Shrinkage = Value("shrinkage", 0),
-        Threads = threads,
-    };
-
-    private UserNeighboursOptions Users() => new()
-    {
-        Neighbours = (int)Value("neighbours", 200),
-        Shrinkage = (float)Value("shrinkage", 5),
-    };
-
-    private PairwiseRankingOptions Pairs(int seed) => new()
-    {
-        Factors = (int)Value("factors", 64),
-        LearningRate = (float)Value("rate", 0.05),
-        Regularisation = (float)Value("regularisation", 0.01),
-        Epochs = (int)Value("epochs", 60),
-        Seed = seed,
-    };
-
-    private RandomWalkOptions Walk(int threads) => new()
-    {
-        Alpha = Value("alpha", 0.7),
-        UserAlpha = Parameters.TryGetValue("userAlpha", out var user) ? user : null,
-        Beta = Value("beta", 0.5),
-        Neighbours = (int)Value("neighbours", 200),
-        Threads = threads,
-    };
-
-    private LinearAutoencoderOptions Autoencoder(int threads) => new()
-    {
-        Regularisation = (float)Value("regularisation", 500),
-        Dropout = (float)Value("dropout", 0),
-        Threads = threads,
-    };
-
-    private AlternatingLeastSquaresOptions Factors(int threads, int seed) => new()
-    {
-        Factors = (int)Value("factors", 64),
-        Regularisation = (float)Value("regularisation", 0.003),
-        UnobservedWeight = (float)Value("unobserved", 0.1),
-        FrequencyExponent = (float)Value("exponent", 1),
-        Iterations = (int)Value("iterations", 12),
-        Seed = seed + (int)Value("seed", 0),
-        Threads = threads,
-    };
-
-    private SpectralFilterOptions Spectrum(int threads, int seed) => new()
-    {
-        Rank = (int)Value("rank", 256),
-        Power = (float)Value("power", 0),
-        DegreeExponent = (float)Value("exponent", 0.5),
-        Seed = seed,
-        Threads = threads,
-    };
 }

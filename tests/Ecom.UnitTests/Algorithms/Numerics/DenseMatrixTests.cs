@@ -38,7 +38,7 @@ public sealed class DenseMatrixTests
         var matrix = PositiveDefinite(n);
         var inverse = (float[])matrix.Clone();
 
-        DenseMatrix.Invert(inverse, n, threads: 2);
+        GaussJordan.Invert(inverse, n, threads: 2);
 
         var product = new float[n * n];
         DenseMatrix.MultiplyAdd(matrix, n, inverse, n, product, n, n, n, n);
@@ -53,15 +53,15 @@ public sealed class DenseMatrixTests
 
     [Fact]
     public void What_is_not_positive_definite_is_refused() =>
-        Assert.Throws<ArithmeticException>(() => DenseMatrix.Invert([1, 2, 2, 1], 2, threads: 1));
+        Assert.Throws<ArithmeticException>(() => GaussJordan.Invert([1, 2, 2, 1], 2, threads: 1));
 
     [Fact]
     public void The_number_of_threads_changes_nothing()
     {
         var (one, four) = (PositiveDefinite(200), PositiveDefinite(200));
 
-        DenseMatrix.Invert(one, 200, threads: 1);
-        DenseMatrix.Invert(four, 200, threads: 4);
+        GaussJordan.Invert(one, 200, threads: 1);
+        GaussJordan.Invert(four, 200, threads: 4);
 
         Assert.Equal(one, four);
     }

@@ -1,0 +1,78 @@
+namespace Ecom.Algorithms.Recommendation.Tuning;
+
+/// <summary>Chooses the members of a blend from methods that were tuned singly, and weighs them.</summary>
+internal static class Blending
+{
+    // Share of the largest weight that content gets at least, where items have attributes.
+    private const float LeastContent = 0.1f;
+
+    /// <summary>Fits the members and learns their weights; those that end at none are left out.</summary>
+    public static TunedBlend Of(
+        TrainingSet known,
+        HeldOut heldOut,
+        List<TunedRecipe> singles,
+        Recipe? behaviours,
+        TuningOptions options,
+        IProgress<string>? progress,
+        CancellationToken cancellation)
+    {
+        var recipes = MembersFrom(
+            singles.ConvertAll(single => single.Recipe), known.Attributes is not null, known.Kinds, behaviours);
+        var members = Recipe.FitAll(recipes, known, options.Threads, options.Seed, cancellation);
+        progress?.Report($"learning the weights of {members.Length} members on {heldOut.Users.Count} users");
+        var candidates = BlendWeights.Collect(members, heldOut, options.Threads, cancellation);
+        var start = new float[members.Length];
+        start[0] = 1;
+        var (weights, ndcg) = candidates.Learn(start, cancellation);
+        // Validation holds few new items and content costs a little on all others. Without it a new item would never
+        // be seen, so never be taken up.
+        foreach (var (member, _) in recipes.Index().Where(pair => pair.Item.Kind == ContentSimilarity.KindName))
+        {
+            weights[member] = Math.Max(weights[member], LeastContent * weights.Max(weight => Math.Abs(weight)));
+            ndcg = candidates.Ndcg(weights);
+        }
+
+        var kept = Enumerable.Range(0, weights.Length).Where(member => weights[member] != 0).ToArray();
+        progress?.Report($"blend: NDCG@20 {ndcg:F4} with " + string.Join(
+            ", ", kept.Select(member => $"{weights[member]:F2} {recipes[member]}")));
+        return new TunedBlend
+        {
+            Members = [.. kept.Select(member => recipes[member])],
+            Weights = [.. kept.Select(member => weights[member])],
+            Recency = heldOut.Recency,
+            Ndcg = ndcg,
+            Single = singles,
+        };
+    }
+
+    /// <summary>The single methods, their variants, and the methods that need no tuning.</summary>
+    public static List<Recipe> MembersFrom(
+        IReadOnlyList<Recipe> singles, bool hasAttributes, IReadOnlyList<string> kinds, Recipe? behaviours)
+    {
+        var recipes = singles.ToList();
+        if (recipes.Find(recipe => recipe.Kind == AlternatingLeastSquares.KindName) is { } factors)
+        {
+            recipes.Add(factors.With("seed", 1));
+            recipes.Add(factors.With("seed", 2));
+        }
+
+        if (recipes.Find(recipe => recipe.Kind == SpectralFilter.KindName) is { } spectral)
+        {
+            recipes.Add(spectral.With("power", 4).With("exponent", 0));
+            recipes.Add(spectral.With("power", 2).With("exponent", 0));
+        }
+
+        if (hasAttributes)
+        {
+            recipes.Add(new Recipe(ContentSimilarity.KindName, new Dictionary<string, double>()));
+        }
+
+        recipes.Add(new Recipe(Popularity.KindName, new Dictionary<string, double>()));
+        if (behaviours is not null)
+        {
+            recipes.AddRange(singles.SelectMany(single => BehaviourSpaces.Views(single, kinds, behaviours)));
+        }
+
+        return [.. recipes.DistinctBy(recipe => recipe.ToString())];
+    }
+}
