@@ -67,7 +67,7 @@ public sealed record CustomerRecipe
             .. Enumerable.Range(0, Origins).Select(origin => nowMs - ((Days + (origin * DaysBetween)) * Day))
                 .Where(origin => origin >= firstMs + (ShortestHistory * Day)),
         ];
-        var examples = ExamplesOf(customers, origins);
+        var examples = CustomerExamples.Of(customers, origins, Days);
         Check(customers, examples, nowMs);
         var season = new Season(orders, nowMs);
         return Fit(
@@ -77,7 +77,7 @@ public sealed record CustomerRecipe
             cancellation);
     }
 
-    private CustomerModel Fit(Examples examples, double season, CancellationToken cancellation)
+    private CustomerModel Fit(CustomerExamples examples, double season, CancellationToken cancellation)
     {
         var width = examples.Width;
         var rows = examples.Rows.ToArray();
@@ -113,29 +113,7 @@ public sealed record CustomerRecipe
         };
     }
 
-    private Examples ExamplesOf(IReadOnlyList<CustomerPast> customers, long[] origins)
-    {
-        var width = customers.Any(own => own.Visits.Length > 0) ? CustomerRow.Names.Count : CustomerRow.OfOrders;
-        var examples = new Examples(width, [], []);
-        var row = new float[width];
-        foreach (var origin in origins)
-        {
-            foreach (var (orders, visits) in customers)
-            {
-                if (CustomerRow.Fill(row, orders, visits, origin))
-                {
-                    examples.Rows.AddRange(row);
-                    examples.Spent.Add(orders
-                        .Where(order => order.AtMs >= origin && order.AtMs < origin + (Days * Day))
-                        .Sum(order => order.Value));
-                }
-            }
-        }
-
-        return examples;
-    }
-
-    private void Check(IReadOnlyList<CustomerPast> customers, Examples examples, long nowMs)
+    private void Check(IReadOnlyList<CustomerPast> customers, CustomerExamples examples, long nowMs)
     {
         var known = customers.Count(own => own.Orders.Length > 0 && own.Orders[0].AtMs < nowMs - (Days * Day));
         var buyers = examples.Spent.Count(spent => spent > 0);
@@ -148,10 +126,4 @@ public sealed record CustomerRecipe
                 + $"{ShortestHistory + Days} days.");
         }
     }
-
-    private sealed record Examples(int Width, List<float> Rows, List<double> Spent);
 }
-
-/// <summary>Too little is known to make a customer model of.</summary>
-/// <param name="message">What is there and what is needed.</param>
-public sealed class CustomerDataException(string message) : Exception(message);

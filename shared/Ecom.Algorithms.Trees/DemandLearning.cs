@@ -1,4 +1,3 @@
-using System.Numerics.Tensors;
 using Ecom.Algorithms.Classification;
 using Ecom.Algorithms.Forecasting;
 
@@ -14,24 +13,10 @@ namespace Ecom.Algorithms.Trees;
 /// </remarks>
 public sealed class DemandLearning
 {
-    private const int Month = 28;
-    private const int BetweenOrigins = 7;
-    private const int ShortestHistory = 14;
-
-    /// <summary>Days that a product must have been sold for to be an example.</summary>
-    internal const int ShortestSeries = ShortestHistory + Month;
-
-    private const int Year = 364;
     private const int FewestExamples = 5_000;
 
     // More examples take longer and add little: a larger shop is learnt from a sample of its products.
     private const int MostProducts = 4_000;
-
-    // Days after which an example counts half, since shops change.
-    private const double HalfLife = 120;
-
-    // Examples that are nearer to what is expected count the same: of the mean, so much is chance.
-    private const double LeastError = 0.6;
 
     private static readonly GradientBoostingOptions _options = new()
     {
@@ -61,7 +46,7 @@ public sealed class DemandLearning
         ArgumentOutOfRangeException.ThrowIfNotEqual(product.Orders.Length, product.Units.Length, nameof(product));
         _newProducts.Add(product.Kind, product.Units);
         _sizes.Add(product);
-        if (product.Units.Length < ShortestSeries)
+        if (product.Units.Length < DemandExample.ShortestSeries)
         {
             return;
         }
@@ -100,9 +85,9 @@ public sealed class DemandLearning
     private (TreeEnsemble All, TreeEnsemble Before)? TreesFor(
         ShopOrderSize sizes, int judgedDays, CancellationToken cancellation)
     {
-        Example[] all = [.. _sample.SelectMany(product => ExamplesOf(product, sizes))];
-        Example[] known = [.. all.Where(example => example.Age >= judgedDays)];
-        Example[] unknown = [.. all.Where(example => example.Age < judgedDays)];
+        DemandExample[] all = [.. _sample.SelectMany(product => DemandExample.Of(product, sizes))];
+        DemandExample[] known = [.. all.Where(example => example.Age >= judgedDays)];
+        DemandExample[] unknown = [.. all.Where(example => example.Age < judgedDays)];
         if (known.Length < FewestExamples || unknown.Length == 0)
         {
             return null;
@@ -122,36 +107,13 @@ public sealed class DemandLearning
         return isBetter ? (Fit(all, cancellation), before) : null;
     }
 
-    // Origins of the last year with four weeks after them, and the units a day of those weeks.
-    private static IEnumerable<(int Age, int Days, double Sold)> OriginsOf(DemandHistory product)
-    {
-        for (var age = 0; age < Year && product.Units.Length - age >= ShortestSeries; age += BetweenOrigins)
-        {
-            var days = product.Units.Length - Month - age;
-            yield return (age, days, TensorPrimitives.Average<double>(product.Units.AsSpan(days, Month)));
-        }
-    }
-
     private static double ErrorOf(DemandHistory product, ShopOrderSize sizes, FadingMemory memory)
     {
         var share = new ShopShare(product, sizes, memory);
-        return OriginsOf(product).Sum(origin => Math.Abs(origin.Sold - share.Level(origin.Days)));
+        return DemandExample.OriginsOf(product).Sum(origin => Math.Abs(origin.Sold - share.Level(origin.Days)));
     }
 
-    private static IEnumerable<Example> ExamplesOf(DemandHistory product, ShopOrderSize sizes)
-    {
-        var rows = new DemandRow(product, sizes);
-        foreach (var (age, days, sold) in OriginsOf(product))
-        {
-            var row = new float[DemandRow.Width];
-            if (rows.Fill(row, days) is > 0 and var unit)
-            {
-                yield return new Example(age, unit, sold / unit, row);
-            }
-        }
-    }
-
-    private static TreeEnsemble Fit(Example[] examples, CancellationToken cancellation)
+    private static TreeEnsemble Fit(DemandExample[] examples, CancellationToken cancellation)
     {
         var rows = new float[examples.Length * DemandRow.Width];
         foreach (var (at, example) in examples.Index())
@@ -166,14 +128,5 @@ public sealed class DemandLearning
             _options,
             [.. examples.Select(example => (float)example.Weight)],
             cancellation);
-    }
-
-    /// <param name="Age">Days since the four weeks that it tells of.</param>
-    /// <param name="Unit">What was expected.</param>
-    /// <param name="Ratio">What came, against it.</param>
-    /// <param name="Row">What was known before.</param>
-    private readonly record struct Example(int Age, double Unit, double Ratio, float[] Row)
-    {
-        public double Weight => Unit * Math.Pow(0.5, Age / HalfLife) / Math.Max(LeastError, Math.Abs(Ratio - 1));
     }
 }

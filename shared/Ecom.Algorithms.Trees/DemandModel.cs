@@ -21,7 +21,7 @@ public sealed class DemandModel
     public IForecaster? For(DemandHistory product)
     {
         ArgumentNullException.ThrowIfNull(product);
-        return product.Units.Length < DemandLearning.ShortestSeries
+        return product.Units.Length < DemandExample.ShortestSeries
             ? _newProducts.For(product.Kind)
             : _established(product);
     }
