@@ -10,8 +10,23 @@ public sealed class LengthTests
     private const int FileLines = 400;
     private const int LineCharacters = 120;
 
+    private static IEnumerable<SourceFile> Product =>
+        SourceFile.All.Where(file => !file.Path.StartsWith("tests/", StringComparison.Ordinal));
+
     [Fact]
     public void No_method_file_or_line_is_too_long() => Guard.Holds(SourceFile.All.SelectMany(TooLong));
+
+    [Fact]
+    public void Nine_in_ten_files_of_the_product_have_at_most_150_lines() =>
+        Assert.InRange(Quantile(Product.Select(file => file.Text.TrimEnd('\n').Count('\n'.Equals) + 1), 0.9), 1, 150);
+
+    [Fact]
+    public void All_but_one_in_a_hundred_methods_of_the_product_have_at_most_45_lines()
+    {
+        var methods = Product.SelectMany(file => file.Syntax.DescendantNodes().OfType<BaseMethodDeclarationSyntax>());
+
+        Assert.InRange(Quantile(methods.Select(LinesOf), 0.99), 1, 45);
+    }
 
     [Fact]
     public void A_method_of_70_lines_passes_and_one_of_71_does_not()
@@ -48,6 +63,18 @@ public sealed class LengthTests
         Assert.Single(TooLong(new SourceFile("Planted.cs", "//" + new string('x', 119))));
     }
 
+    private static int Quantile(IEnumerable<int> lengths, double share)
+    {
+        int[] sorted = [.. lengths.Order()];
+        return sorted[(int)(share * sorted.Length)];
+    }
+
+    private static int LinesOf(SyntaxNode method)
+    {
+        var span = method.GetLocation().GetLineSpan();
+        return span.EndLinePosition.Line - span.StartLinePosition.Line + 1;
+    }
+
     private static SourceFile MethodOf(int lines) =>
         new("Planted.cs", $"class C\n{{\nvoid M()\n{{\n{Statements(lines - 3)}}}\n}}\n");
 
@@ -71,8 +98,7 @@ public sealed class LengthTests
 
         foreach (var method in file.Syntax.DescendantNodes().Where(IsMethod))
         {
-            var span = method.GetLocation().GetLineSpan();
-            var length = span.EndLinePosition.Line - span.StartLinePosition.Line + 1;
+            var length = LinesOf(method);
             if (length > MethodLines)
             {
                 yield return $"{file.At(method)}: a method of {length} lines, allowed are {MethodLines}: split it.";
