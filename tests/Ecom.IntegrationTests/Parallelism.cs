@@ -7,7 +7,7 @@ using Xunit;
 using Xunit.Abstractions;
 
 // Tests mostly wait for servers: more classes at once than there are cores, but not so many that servers starve.
-[assembly: CollectionBehavior(MaxParallelThreads = 6)]
+[assembly: CollectionBehavior(MaxParallelThreads = 7)]
 [assembly: TestCollectionOrderer("Ecom.IntegrationTests.LongestFirst", "Ecom.IntegrationTests")]
 
 namespace Ecom.IntegrationTests;
@@ -20,12 +20,16 @@ public sealed class LongestFirst : ITestCollectionOrderer
         typeof(FaultTests), typeof(PackageTests), typeof(BackupTests), typeof(BrokerTests), typeof(RunTests),
         typeof(RetryTests), typeof(SimulatedRingTests), typeof(FeatureStore.RedisLossTests),
         typeof(Recommendation.SeenTests), typeof(Recommendation.ServingTests), typeof(RegistryTests),
+        typeof(Recommendation.ExperimentTests), typeof(Recommendation.BoughtTogetherTests),
+        typeof(Recommendation.ClientContractTests), typeof(Recommendation.RecommendationTests),
+        typeof(Recommendation.RuleTests), typeof(Replicas.ReplicaTests), typeof(FraudRunTests), typeof(DeepRunTests),
+        typeof(KillTests), typeof(NoBrokerTests),
     ];
 
     /// <inheritdoc />
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
-        testCollections.OrderBy(collection =>
-            !_longest.Any(type => collection.DisplayName.EndsWith(type.FullName!, StringComparison.Ordinal)));
+        testCollections.OrderBy(collection => _longest
+            .TakeWhile(type => !collection.DisplayName.EndsWith(type.FullName!, StringComparison.Ordinal)).Count());
 }
 
 /// <summary>For tests that measure speed: they run one after the other when all others are done.</summary>

@@ -37,9 +37,11 @@ internal static class TestInfrastructure
 
         var instance = new InstanceDirectory(Repository.TestInstance);
         var infrastructure = new PrivateInfrastructure(instance, forTests: true);
-        await infrastructure.StopAsync(report, cancellation);
 
-        // Their data is of no further use, and may take memory. Their logs are.
+        // Their data is of no further use, and may take memory. Their logs are. Killed, PostgreSQL would leave memory
+        // of the system behind.
+        await instance.Processes.KillAllAsync(except: PostgresServer.Name, cancellation);
+        await infrastructure.StopAsync(report, cancellation);
         infrastructure.Purge();
         if (purge)
         {

@@ -123,7 +123,11 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     {
         for (var batch = 0; !end.IsCancellationRequested; batch++)
         {
-            Interlocked.Add(ref _sold, await SendAsync(_lost, $"batch-{batch}", default));
+            // Once there is enough to back up, a steady load will do.
+            if (Interlocked.Add(ref _sold, await SendAsync(_lost, $"batch-{batch}", default)) > 2_000)
+            {
+                await Task.Delay(200, CancellationToken.None);
+            }
         }
     }
 

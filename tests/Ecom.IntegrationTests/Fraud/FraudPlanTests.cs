@@ -44,7 +44,6 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     // thousandth is critical, blocked and Anna's. Open are the last two hundred alerts; the first has a fifth of the
     // payments. The second list was filled after the first.
     protected override string Fill => $$"""
-        set auto_explain.log_min_duration = -1;
         insert into decisions (payment_id, order_id, customer_id, card_hash, device_id, ip_hash, amount, currency,
             base_amount, base_currency, vector, decision, score, reasons, decided_by, arrival, backfill, attempted_at,
             decided_at, succeeded, matured)

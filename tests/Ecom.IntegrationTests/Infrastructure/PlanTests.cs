@@ -43,9 +43,8 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     /// <inheritdoc />
     public async Task InitializeAsync()
     {
-        var database = await backends.CreateDatabaseAsync(schema);
+        var database = await backends.CreateFilledDatabaseAsync(schema, $"{Fill}; analyze;");
         Database = Plans.Connect(database.AdministratorConnectionString, database.Schema);
-        await RunAsync($"{Fill}; analyze;");
 
         var builder = WebApplication.CreateSlimBuilder();
         builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>

@@ -4,6 +4,7 @@ using System.Net.Http.Json;
 using System.Text;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Npgsql;
 using StackExchange.Redis;
 using Xunit;
 
@@ -30,6 +31,7 @@ public sealed class Backends : IAsyncLifetime
     private const string RedisCounter = "ecom:test:databases";
 
     private readonly List<(string Database, string? Role)> _databases = [];
+    private readonly Dictionary<string, TestDatabase> _filled = [];
     private readonly List<string> _virtualHosts = [];
     private readonly List<string> _ownServers = [];
     private InfrastructureAddresses? _addresses;
@@ -47,7 +49,7 @@ public sealed class Backends : IAsyncLifetime
         var found = await BackendAddresses.GetAsync();
         _addresses = found with
         {
-            Postgres = new Npgsql.NpgsqlConnectionStringBuilder(found.Postgres)
+            Postgres = new NpgsqlConnectionStringBuilder(found.Postgres)
             {
                 Timeout = 60, CommandTimeout = 120,
             }.ConnectionString,
@@ -59,14 +61,29 @@ public sealed class Backends : IAsyncLifetime
     /// <param name="schema">For example <c>feature_store</c>.</param>
     public async Task<TestDatabase> CreateDatabaseAsync(string schema)
     {
-        if (await MigratedDatabase.FindAsync(Addresses.Postgres, schema) is not { } migrated)
+        return await MigratedDatabase.FindAsync(Addresses.Postgres, schema) is { } migrated
+            ? await CopyAsync(migrated)
+            : await CreateEmptyDatabaseAsync(schema);
+    }
+
+    /// <summary>The same with rows. They are made once a class: each further call gets a copy.</summary>
+    /// <param name="schema">For example <c>feature_store</c>.</param>
+    /// <param name="fill">SQL that a superuser runs in the schema.</param>
+    public async Task<TestDatabase> CreateFilledDatabaseAsync(string schema, string fill)
+    {
+        if (!_filled.TryGetValue(schema + fill, out var filled))
         {
-            return await CreateEmptyDatabaseAsync(schema);
+            _filled[schema + fill] = filled = await CreateDatabaseAsync(schema);
+
+            // A database is copied only while nobody is connected to it.
+            await using var connection = new NpgsqlConnection(
+                $"{filled.AdministratorConnectionString};Search Path={schema};Pooling=false");
+            await connection.OpenAsync();
+            await using var command = new NpgsqlCommand(fill, connection);
+            await command.ExecuteNonQueryAsync();
         }
 
-        var database = $"test_{schema}_{NewSuffix()}";
-        _databases.Add((database, null));
-        return await migrated.CopyAsync(Addresses.Postgres, database);
+        return await CopyAsync(filled);
     }
 
     /// <summary>The same without tables, for what starts on older ones.</summary>
@@ -78,7 +95,7 @@ public sealed class Backends : IAsyncLifetime
         var owner = new SchemaOwner(schema, $"{database}_owner", Guid.NewGuid().ToString("n"));
         _databases.Add((database, owner.Role));
         var strings = await ServiceDatabase.EnsureAsync(Addresses.Postgres, database, [owner], default);
-        var administrator = new Npgsql.NpgsqlConnectionStringBuilder(Addresses.Postgres) { Database = database };
+        var administrator = new NpgsqlConnectionStringBuilder(Addresses.Postgres) { Database = database };
         return new TestDatabase(strings[0], administrator.ConnectionString, schema);
     }
 
@@ -150,6 +167,23 @@ public sealed class Backends : IAsyncLifetime
                 using var deleted = await client.DeleteAsync($"api/vhosts/{name}");
             }
         }
+    }
+
+    // Its tables belong to the same role.
+    private async Task<TestDatabase> CopyAsync(TestDatabase template)
+    {
+        var name = $"test_{template.Schema}_{NewSuffix()}";
+        var owner = new NpgsqlConnectionStringBuilder(template.ConnectionString);
+        _databases.Add((name, null));
+        await using var server = new NpgsqlConnection(Addresses.Postgres);
+        await server.OpenAsync();
+        await using var copy = new NpgsqlCommand(
+            $"create database \"{name}\" template \"{owner.Database}\" strategy file_copy", server);
+        await copy.ExecuteNonQueryAsync();
+
+        owner.Database = name;
+        var administrator = new NpgsqlConnectionStringBuilder(Addresses.Postgres) { Database = name };
+        return new TestDatabase(owner.ConnectionString, administrator.ConnectionString, template.Schema);
     }
 
     private string OwnFolder()

@@ -13,21 +13,15 @@ namespace Ecom.Testing.Infrastructure;
 /// <summary>
 /// A database with all tables of a service, of which tests get copies: a copy costs a fifth of running all migrations.
 /// </summary>
-internal sealed class MigratedDatabase
+internal static class MigratedDatabase
 {
-    private static readonly ConcurrentDictionary<string, Lazy<Task<MigratedDatabase>>> _made = [];
-
-    private readonly string _schema;
-    private readonly NpgsqlConnectionStringBuilder _owner;
-
-    private MigratedDatabase(string schema, string owner) =>
-        (_schema, _owner) = (schema, new NpgsqlConnectionStringBuilder(owner) { SearchPath = schema });
+    private static readonly ConcurrentDictionary<string, Lazy<Task<TestDatabase>>> _made = [];
 
     /// <summary>The database of a service, made at the first call.</summary>
     /// <param name="administrator">Connection string of a superuser.</param>
     /// <param name="schema">The service's schema, for example "feature_store".</param>
     /// <returns>Null if no service has this schema.</returns>
-    public static async Task<MigratedDatabase?> FindAsync(string administrator, string schema)
+    public static async Task<TestDatabase?> FindAsync(string administrator, string schema)
     {
         var service = string.Concat(schema.Split('_').Select(word => $"{char.ToUpperInvariant(word[0])}{word[1..]}"));
         var file = Path.Combine(AppContext.BaseDirectory, $"Ecom.{service}.dll");
@@ -37,24 +31,7 @@ internal sealed class MigratedDatabase
             : null;
     }
 
-    /// <summary>A copy, whose tables belong to the same role.</summary>
-    public async Task<TestDatabase> CopyAsync(string administrator, string name)
-    {
-        await using (var server = new NpgsqlConnection(administrator))
-        {
-            await server.OpenAsync();
-            await using var copy = new NpgsqlCommand(
-                $"create database \"{name}\" template \"{_owner.Database}\" strategy file_copy", server);
-            await copy.ExecuteNonQueryAsync();
-        }
-
-        return new TestDatabase(
-            new NpgsqlConnectionStringBuilder(_owner.ConnectionString) { Database = name }.ConnectionString,
-            new NpgsqlConnectionStringBuilder(administrator) { Database = name }.ConnectionString,
-            _schema);
-    }
-
-    private static async Task<MigratedDatabase> MakeAsync(string administrator, string schema, Assembly service)
+    private static async Task<TestDatabase> MakeAsync(string administrator, string schema, Assembly service)
     {
         // Servers may keep running until the next test run, whose migrations may be others.
         var version = $"{service.ManifestModule.ModuleVersionId}{typeof(Migrator).Module.ModuleVersionId}";
@@ -62,8 +39,11 @@ internal sealed class MigratedDatabase
         var name = $"migrated_{schema}_{hash[..12]}";
         var owner = new SchemaOwner(schema, $"{name}_owner", hash[12..]);
         var strings = await ServiceDatabase.EnsureAsync(administrator, name, [owner], default);
-        var made = new MigratedDatabase(schema, strings[0]);
-        await using var database = NpgsqlDataSource.Create(made._owner);
+        var made = new TestDatabase(
+            new NpgsqlConnectionStringBuilder(strings[0]) { SearchPath = schema }.ConnectionString,
+            new NpgsqlConnectionStringBuilder(administrator) { Database = name }.ConnectionString,
+            schema);
+        await using var database = NpgsqlDataSource.Create(made.ConnectionString);
         var migrator = new Migrator(
             service, database, new ServiceIdentity(schema.Replace('_', '-')), NullLogger<Migrator>.Instance);
         await migrator.StartAsync(default);
