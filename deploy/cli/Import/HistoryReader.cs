@@ -9,7 +9,7 @@ namespace Ecom.Cli.Import;
 internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, string>? ask = null) : IDisposable
 {
     private const int MostRecordsInMemory = 600_000;
-    private const int Told = 500_000;
+    private const int RowsPerReport = 500_000;
 
     private readonly RejectedRows _rejected = new();
     private readonly List<string> _open = [];
@@ -34,7 +34,7 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
             foreach (var record in table.Read((line, reason) => _rejected.Add(table.Number, line, reason)))
             {
                 _records.Add(record);
-                if (_records.Count % Told == 0)
+                if (_records.Count % RowsPerReport == 0)
                 {
                     progress(_records.Count);
                 }

@@ -7,8 +7,8 @@ namespace Ecom.Cli.Import;
 /// <param name="Id">The customer.</param>
 /// <param name="At">When it was so; the smallest time if the file does not say.</param>
 /// <param name="Source">Begins the id of the event.</param>
-/// <param name="Told">Values by field.</param>
-internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Dictionary<string, string> Told)
+/// <param name="Fields">Values by field.</param>
+internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Dictionary<string, string> Fields)
 {
     /// <summary>Orders facts by customer and time.</summary>
     public static int Compare(PersonFacts one, PersonFacts other)
@@ -22,8 +22,8 @@ internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, 
         to.Write(facts.Id);
         to.Write(facts.At.UtcTicks);
         to.Write(facts.Source);
-        to.Write(facts.Told.Count);
-        foreach (var (field, value) in facts.Told)
+        to.Write(facts.Fields.Count);
+        foreach (var (field, value) in facts.Fields)
         {
             to.Write(field);
             to.Write(value);
@@ -45,19 +45,19 @@ internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, 
     /// <summary>These facts and newer ones, which win.</summary>
     public PersonFacts With(PersonFacts newer)
     {
-        var told = new Dictionary<string, string>(Told);
-        foreach (var (field, value) in newer.Told)
+        var told = new Dictionary<string, string>(Fields);
+        foreach (var (field, value) in newer.Fields)
         {
             told[field] = value;
         }
 
-        return newer with { Told = told };
+        return newer with { Fields = told };
     }
 
     /// <summary>An identify event.</summary>
     public PreparedEvent ToEvent(EventJson json, DateTimeOffset otherwise)
     {
-        var told = Told.OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");
+        var told = Fields.OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");
         var content = EventJson.HashOf(Encoding.UTF8.GetBytes(string.Join('\n', told)));
         return json.Write("identify", $"{Source}-{Id}-{content:x16}", At == default ? otherwise : At,
             new Actor { Customer = Id }, Write);
@@ -65,7 +65,7 @@ internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, 
 
     private void Write(Utf8JsonWriter json)
     {
-        foreach (var (field, value) in Told)
+        foreach (var (field, value) in Fields)
         {
             switch (field)
             {

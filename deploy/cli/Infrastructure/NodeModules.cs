@@ -5,7 +5,7 @@ internal static class NodeModules
 {
     /// <summary>Installs it, unless it is there as the lock file wants it.</summary>
     /// <param name="package">Folder of the package, from the root.</param>
-    /// <param name="report">Told that it is installed.</param>
+    /// <param name="report">Hears that it is installed.</param>
     /// <param name="cancellation">Ends npm.</param>
     public static async Task EnsureAsync(string package, Action<string> report, CancellationToken cancellation)
     {

@@ -29,7 +29,8 @@ internal sealed class SalesFacts(
         const string Stock = "select product_id, stock::float8, 0::float8 from products where product_id = any($1)";
 
         // Forecasting lowers the stock by what was sold since the shop told of it.
-        const string Told = "select product_id, told_stock::float8, 0::float8 from products where product_id = any($1)";
+        const string Known =
+            "select product_id, told_stock::float8, 0::float8 from products where product_id = any($1)";
         const string Days = """
             select product_id, sum(orders)::float8, 0::float8 from product_days
             where product_id = any($1) and day >= $2 group by product_id
@@ -40,7 +41,7 @@ internal sealed class SalesFacts(
         string[] products = [.. asked.Products];
         var sales = await ReadAsync(Forecasting, Sales, [products], cancellation);
         var days = await ReadAsync(Recommendation, Days, [products, since], cancellation);
-        var forecasted = await ReadAsync(Forecasting, Told, [products], cancellation);
+        var forecasted = await ReadAsync(Forecasting, Known, [products], cancellation);
         var recommended = await ReadAsync(Recommendation, Stock, [products], cancellation);
         foreach (var id in products)
         {

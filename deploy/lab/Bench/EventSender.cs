@@ -66,7 +66,7 @@ internal sealed class EventSender : IDisposable
         }
     }
 
-    private async Task<(int Taken, string? Problem, TimeSpan Asked)> TryAsync(
+    private async Task<(int Taken, string? Problem, TimeSpan RetryAfter)> TryAsync(
         string path, ReadOnlyMemory<byte> body, CancellationToken cancellation)
     {
         try

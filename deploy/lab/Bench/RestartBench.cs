@@ -16,7 +16,7 @@ namespace Ecom.Lab.Bench;
 internal sealed class RestartBench(
     SystemClient client, IngestionTarget target, InstanceDirectory instance, TimeProvider clock)
 {
-    private const int Asked = 300;
+    private const int Sample = 300;
 
     private static readonly IngestOptions _load = new()
     {
@@ -56,7 +56,7 @@ internal sealed class RestartBench(
         }
 
         report("comparing answers with the event log");
-        var verified = await new Verification(instance, clock).RunAsync(Asked, _ => { }, cancellation);
+        var verified = await new Verification(instance, clock).RunAsync(Sample, _ => { }, cancellation);
         return ResultOf(bare, all, verified);
     }
 

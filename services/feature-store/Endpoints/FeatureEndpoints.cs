@@ -103,7 +103,7 @@ internal static class FeatureEndpoints
         var isDegraded = generations.Active.IsLost;
         var store = online.Active;
         var keys = asked
-            .Select(entity => new EntityKey(EntityQuery.Kind(entity.Entity)!.Value, CleanText.Asked(entity.Id)))
+            .Select(entity => new EntityKey(EntityQuery.Kind(entity.Entity)!.Value, CleanText.ForLookup(entity.Id)))
             .ToArray();
         var states = await store.ReadAsync(keys, cancellation);
         Telemetry.Reads.Add(keys.Length);

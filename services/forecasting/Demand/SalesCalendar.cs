@@ -22,12 +22,12 @@ internal sealed class SalesCalendar(
 
     /// <summary>Planned price of a product on a coming day, over its list price of today.</summary>
     public double PlannedRatioOn(DateOnly day, ProductPrices product) =>
-        product.ListRatioOn(day) * (ToldOn(day, product) ?? 1);
+        product.ListRatioOn(day) * (PlannedOn(day, product) ?? 1);
 
-    private double PromotionOn(DateOnly day, ProductPrices product) => ToldOn(day, product)
+    private double PromotionOn(DateOnly day, ProductPrices product) => PlannedOn(day, product)
         ?? (product.Category is { } category ? seen.GetValueOrDefault((category, day), 1) : 1);
 
-    private double? ToldOn(DateOnly day, ProductPrices product) => 1 - promotions.FirstOrDefault(
+    private double? PlannedOn(DateOnly day, ProductPrices product) => 1 - promotions.FirstOrDefault(
         one => one.FirstDay <= day && day <= one.LastDay && one.Covers(product.ProductId, product.Category))?.Discount;
 
     // Before the first price that is known it was that one.

@@ -41,7 +41,7 @@ internal static class CorrectionEndpoints
 
     private static async Task<Results<Ok<Correction>, ValidationProblem>> PostCorrection(
         string productId,
-        ToldCorrection told,
+        CorrectionRequest told,
         CorrectionStore corrections,
         ForecastStore forecasts,
         SalesStore sales,
@@ -60,7 +60,7 @@ internal static class CorrectionEndpoints
             Guid.CreateVersion7(), productId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
         if (!await corrections.SaveAsync(correction, cancellation))
         {
-            return Refused.Because("firstDay", ToldCorrection.Overlap);
+            return Refused.Because("firstDay", CorrectionRequest.Overlap);
         }
 
         await forecasts.RequestFreshRunAsync(cancellation);
@@ -82,7 +82,7 @@ internal static class CorrectionEndpoints
 
 /// <summary>A correction as it is told.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ToldCorrection
+internal sealed record CorrectionRequest
 {
     /// <summary>Why a correction of days that have one is refused.</summary>
     public const string Overlap =

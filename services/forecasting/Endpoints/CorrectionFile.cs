@@ -13,7 +13,7 @@ internal sealed class CorrectionFile(
     /// <param name="cancellation">Stops the work.</param>
     public async Task SaveAsync(string by, CancellationToken cancellation)
     {
-        var told = file.Read(line => (Id: line.NeededText("productId"), Correction: new ToldCorrection
+        var told = file.Read(line => (Id: line.NeededText("productId"), Correction: new CorrectionRequest
         {
             Factor = line.NeededFactor("factor"),
             FirstDay = line.NeededDay("firstDay"),
@@ -41,7 +41,7 @@ internal sealed class CorrectionFile(
                 correction.As(same?.CorrectionId ?? Guid.CreateVersion7(), id, by, now),
                 cancellation))
             {
-                file.Refuse(line, "firstDay", ToldCorrection.Overlap);
+                file.Refuse(line, "firstDay", CorrectionRequest.Overlap);
             }
         }
     }

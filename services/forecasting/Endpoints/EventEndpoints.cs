@@ -49,7 +49,7 @@ internal static class EventEndpoints
 
     private static async Task<Results<Ok<SalesEvent>, ValidationProblem>> PutEvent(
         string eventId,
-        ToldEvent told,
+        EventRequest told,
         EventStore events,
         ForecastStore forecasts,
         ClaimsPrincipal user,
@@ -64,7 +64,7 @@ internal static class EventEndpoints
         var saved = told.As(eventId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
         if (!await events.SaveAsync(saved, cancellation))
         {
-            return Refused.Because("category", ToldEvent.NoProduct);
+            return Refused.Because("category", EventRequest.NoProduct);
         }
 
         await forecasts.RequestFreshRunAsync(cancellation);
@@ -86,7 +86,7 @@ internal static class EventEndpoints
 
 /// <summary>An event as it is told.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ToldEvent
+internal sealed record EventRequest
 {
     /// <summary>Why an event of an unknown category is refused.</summary>
     public const string NoProduct = "There is no product in this category.";

@@ -25,7 +25,7 @@ internal static class MarketEndpoints
             .WithSummary($"Takes competitors' prices, up to {MostPrices}; the last of a day counts. "
                 + "Also as CSV: productId, competitor, day, price as people write it (12.99), and optionally currency "
                 + "and source.")
-            .Accepts<ToldMarketPrice[]>("application/json")
+            .Accepts<MarketPriceRequest[]>("application/json")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/market-prices", PostMarketPriceFile)
             .Accepts<string>("text/csv", "text/tab-separated-values")
@@ -48,7 +48,7 @@ internal static class MarketEndpoints
         : null;
 
     private static async Task<Results<Ok<MarketAnswer>, ValidationProblem>> PostMarketPrices(
-        ToldMarketPrice[] told,
+        MarketPriceRequest[] told,
         MarketPriceStore market,
         Shop shop,
         CancellationToken cancellation)

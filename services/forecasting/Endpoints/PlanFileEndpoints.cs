@@ -76,16 +76,16 @@ internal static class PlanFileEndpoints
         {
             if (!await events.SaveAsync(told.As(id, user.Identity?.Name ?? "unknown", clock.GetUtcNow()), cancellation))
             {
-                file.Refuse(line, "category", ToldEvent.NoProduct);
+                file.Refuse(line, "category", EventRequest.NoProduct);
             }
         }
 
         return await AnswerAsync(file, forecasts, cancellation);
     }
 
-    private static (string Id, ToldEvent Event) EventOf(PlanLine line)
+    private static (string Id, EventRequest Event) EventOf(PlanLine line)
     {
-        var told = new ToldEvent
+        var told = new EventRequest
         {
             Name = line.Text("name"),
             Kind = line.NeededText("kind").ToLowerInvariant(),

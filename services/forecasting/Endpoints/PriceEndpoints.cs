@@ -78,7 +78,7 @@ internal static class PriceEndpoints
     private static async Task<Results<Ok<PlannedPrice>, ValidationProblem>> PutPrice(
         string productId,
         DateOnly firstDay,
-        ToldPrice told,
+        PriceRequest told,
         PriceStore prices,
         ForecastStore forecasts,
         Shop shop,
@@ -116,7 +116,7 @@ internal static class PriceEndpoints
 
     private static async Task<Results<Ok<WhatIfAnswer>, ValidationProblem, ProblemHttpResult>> PostWhatIf(
         string productId,
-        ToldChange change,
+        PriceChangeRequest change,
         PriceStore prices,
         ForecastStore forecasts,
         StockStore stock,
@@ -215,7 +215,7 @@ internal static class PriceEndpoints
 
 /// <summary>A planned list price as it is told.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ToldPrice
+internal sealed record PriceRequest
 {
     /// <summary>Minor units of the base currency.</summary>
     public required long Price { get; init; }
@@ -246,7 +246,7 @@ internal sealed record ToldPrice
 
 /// <summary>What may change in a question; all of it is optional.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ToldChange
+internal sealed record PriceChangeRequest
 {
     /// <summary>List price from tomorrow on, minor units of the base currency.</summary>
     public long? Price { get; init; }

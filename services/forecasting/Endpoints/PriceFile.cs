@@ -16,7 +16,7 @@ internal sealed class PriceFile(PlanFile file, PriceStore prices, Shop shop, Tim
         var told = file.Read(line => (
             Id: line.NeededText("productId"),
             Day: line.NeededDay("firstDay"),
-            Price: new ToldPrice { Price = line.NeededMoney("price", digits) })).ToArray();
+            Price: new PriceRequest { Price = line.NeededMoney("price", digits) })).ToArray();
         var known = await prices.ReadAsync([.. told.Select(one => one.Value.Id).Distinct()], cancellation);
         var (right, now) = (new List<PlannedPrice>(), clock.GetUtcNow());
         foreach (var (line, (id, day, price)) in told)

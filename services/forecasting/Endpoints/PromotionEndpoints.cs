@@ -41,7 +41,7 @@ internal static class PromotionEndpoints
 
     private static async Task<Results<Ok<Promotion>, ValidationProblem>> PutPromotion(
         string promotionId,
-        ToldPromotion told,
+        PromotionRequest told,
         PromotionStore promotions,
         ForecastStore forecasts,
         ClaimsPrincipal user,
@@ -78,7 +78,7 @@ internal static class PromotionEndpoints
 
 /// <summary>A promotion as it is told.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ToldPromotion
+internal sealed record PromotionRequest
 {
     private const int LongestId = 100;
     private const int MostProducts = 10_000;

@@ -38,7 +38,7 @@ internal static class SupplierEndpoints
 
     private static async Task<Results<Ok<Supplier>, ValidationProblem>> PutSupplier(
         string supplierId,
-        ToldSupplier told,
+        SupplierRequest told,
         SupplierStore suppliers,
         ForecastStore forecasts,
         IOptions<ForecastingOptions> options,
@@ -106,7 +106,7 @@ internal static class SupplierEndpoints
 
 /// <summary>A supplier as it is told.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ToldSupplier
+internal sealed record SupplierRequest
 {
     /// <summary>For people; by default the id.</summary>
     public string? Name { get; init; }

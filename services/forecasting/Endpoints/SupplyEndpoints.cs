@@ -34,7 +34,7 @@ internal static class SupplyEndpoints
 
     private static async Task<Results<Ok<SupplyAnswer>, ValidationProblem>> PutSupply(
         string productId,
-        ToldSupply told,
+        SupplyRequest told,
         SupplyStore supplies,
         SupplierStore suppliers,
         ForecastStore forecasts,

@@ -25,7 +25,7 @@ internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
             var refused = new List<Entry>();
             foreach (var entry in left)
             {
-                var why = await promotions.SaveAsync(entry.Told.As(entry.Id, by, at), cancellation);
+                var why = await promotions.SaveAsync(entry.Request.As(entry.Id, by, at), cancellation);
                 if (why is not null)
                 {
                     refused.Add(entry with { Problem = why });
@@ -38,13 +38,13 @@ internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
         foreach (var entry in left)
         {
             entry.Lines.ForEach(line =>
-                file.Refuse(line, entry.Told.Category is null ? "products" : "category", entry.Problem!));
+                file.Refuse(line, entry.Request.Category is null ? "products" : "category", entry.Problem!));
         }
     }
 
-    private static (string Id, ToldPromotion Promotion) Of(PlanLine line)
+    private static (string Id, PromotionRequest Promotion) Of(PlanLine line)
     {
-        var told = new ToldPromotion
+        var told = new PromotionRequest
         {
             Name = line.Text("name"),
             Discount = line.NeededShare("discount"),
@@ -57,7 +57,7 @@ internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
         return told.ProblemOf(id) is var (field, problem) ? throw new WrongFieldException(field, problem) : (id, told);
     }
 
-    private Entry Together(IGrouping<string, (PlanLine Line, (string Id, ToldPromotion Promotion) Value)> lines)
+    private Entry Together(IGrouping<string, (PlanLine Line, (string Id, PromotionRequest Promotion) Value)> lines)
     {
         var first = lines.First().Value.Promotion;
         var alike = lines.ToLookup(one =>
@@ -75,5 +75,5 @@ internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
         });
     }
 
-    private sealed record Entry(string Id, List<PlanLine> Lines, ToldPromotion Told, string? Problem = null);
+    private sealed record Entry(string Id, List<PlanLine> Lines, PromotionRequest Request, string? Problem = null);
 }

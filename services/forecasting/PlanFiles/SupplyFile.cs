@@ -46,23 +46,23 @@ internal sealed class SupplyFile(
     {
         return stated with
         {
-            Supplier = Told("supplier", stated.Supplier, before.Supplier),
-            LeadTimeDays = Told("leadTimeDays", stated.LeadTimeDays, before.LeadTimeDays),
-            LeadTimeDeviation = Told("leadTimeDeviation", stated.LeadTimeDeviation, before.LeadTimeDeviation),
-            CoverDays = Told("coverDays", stated.CoverDays, before.CoverDays),
-            ServiceLevel = Told("serviceLevel", stated.ServiceLevel, before.ServiceLevel),
-            MinimumQuantity = Told("minimumQuantity", stated.MinimumQuantity, before.MinimumQuantity),
-            PackSize = Told("packSize", stated.PackSize, before.PackSize),
-            UnitCost = Told("unitCost", stated.UnitCost, before.UnitCost),
-            Policy = Told("policy", stated.Policy, before.Policy),
-            OrderQuantity = Told("orderQuantity", stated.OrderQuantity, before.OrderQuantity),
-            LastDay = Told("lastDay", stated.LastDay, before.LastDay),
-            ShortageCost = Told("shortageCost", stated.ShortageCost, before.ShortageCost),
-            HoldingCost = Told("holdingCost", stated.HoldingCost, before.HoldingCost),
-            OrderCost = Told("orderCost", stated.OrderCost, before.OrderCost),
+            Supplier = Entered("supplier", stated.Supplier, before.Supplier),
+            LeadTimeDays = Entered("leadTimeDays", stated.LeadTimeDays, before.LeadTimeDays),
+            LeadTimeDeviation = Entered("leadTimeDeviation", stated.LeadTimeDeviation, before.LeadTimeDeviation),
+            CoverDays = Entered("coverDays", stated.CoverDays, before.CoverDays),
+            ServiceLevel = Entered("serviceLevel", stated.ServiceLevel, before.ServiceLevel),
+            MinimumQuantity = Entered("minimumQuantity", stated.MinimumQuantity, before.MinimumQuantity),
+            PackSize = Entered("packSize", stated.PackSize, before.PackSize),
+            UnitCost = Entered("unitCost", stated.UnitCost, before.UnitCost),
+            Policy = Entered("policy", stated.Policy, before.Policy),
+            OrderQuantity = Entered("orderQuantity", stated.OrderQuantity, before.OrderQuantity),
+            LastDay = Entered("lastDay", stated.LastDay, before.LastDay),
+            ShortageCost = Entered("shortageCost", stated.ShortageCost, before.ShortageCost),
+            HoldingCost = Entered("holdingCost", stated.HoldingCost, before.HoldingCost),
+            OrderCost = Entered("orderCost", stated.OrderCost, before.OrderCost),
         };
 
-        T Told<T>(string column, T now, T then) => line.Has(column) ? now : then;
+        T Entered<T>(string column, T now, T then) => line.Has(column) ? now : then;
     }
 
     private ProductSupply Of(PlanLine line, string by, DateTimeOffset at) => new()

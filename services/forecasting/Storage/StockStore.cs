@@ -28,7 +28,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
             insert into products (product_id, version, name, category, price, cost, active, available_from,
                 available_until, stock, stock_live, in_stock_at, told_at, told_stock)
             values (@ProductId, @Version, @Name, @Category, @Price, @Cost, @Active, @AvailableFrom,
-                @AvailableUntil, @Stock, @Live, case when @Stock > 0 then @ToldAt end, @ToldAt, @Stock)
+                @AvailableUntil, @Stock, @Live, case when @Stock > 0 then @ReportedAt end, @ReportedAt, @Stock)
             on conflict (product_id) do update
             set version = excluded.version, name = excluded.name, category = excluded.category,
                 price = excluded.price, cost = excluded.cost, active = excluded.active,
@@ -53,16 +53,16 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
             on conflict (product_id, changed_at) do update set price = excluded.price, cost = excluded.cost
         ), levelled as (
             insert into stock_levels (product_id, day, told_at, stock)
-            select product_id, @Day, @ToldAt, told_stock from told where told_at = @ToldAt
+            select product_id, @Day, @ReportedAt, told_stock from told where told_at = @ReportedAt
             on conflict (product_id, day) do update set told_at = excluded.told_at, stock = excluded.stock
             where stock_levels.told_at <= excluded.told_at
         ), back as (
-            update stock_outs set back_at = @ToldAt
+            update stock_outs set back_at = @ReportedAt
             from told
             where stock_outs.product_id = told.product_id and back_at is null and told_stock is distinct from 0
         ), gone as (
             insert into stock_outs (product_id, in_stock_at, out_at)
-            select product_id, in_stock_at, @ToldAt from told where told_stock = 0
+            select product_id, in_stock_at, @ReportedAt from told where told_stock = 0
             on conflict (product_id) where back_at is null do nothing
         )
         select exists (
@@ -94,7 +94,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
                 product.AvailableUntil,
                 product.Stock,
                 product.StockToldAt,
-                ToldAt = toldAt,
+                ReportedAt = toldAt,
                 product.ChangedAt,
                 Day = shop.DayOf(toldAt),
                 Live = !product.Backfill,

@@ -87,8 +87,8 @@ internal static class CaseEndpoints
             State = state,
             Severity = Page.Parse<FraudSeverity>(severity, nameof(severity), problems),
             Assignee = assignee,
-            Customer = CleanText.Asked(customer),
-            Device = CleanText.Asked(device),
+            Customer = CleanText.ForLookup(customer),
+            Device = CleanText.ForLookup(device),
             Snoozed = snoozed,
             Overdue = overdue,
         };

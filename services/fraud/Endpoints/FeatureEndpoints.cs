@@ -38,7 +38,7 @@ internal static class FeatureEndpoints
             return Problem("id", $"Must have 1 to {LongestId} characters.");
         }
 
-        id = CleanText.Asked(id);
+        id = CleanText.ForLookup(id);
         var isDegraded = generations.Active.IsLost;
         var states = await online.Active.ReadAsync([new EntityKey(kind, id)], cancellation);
         var at = clock.GetUtcNow();

@@ -3,7 +3,7 @@ alter table alerts
     drop constraint alerts_payment_id_fkey,
     drop constraint alerts_payment_id_key,
     drop constraint alerts_state_check,
-    -- Entity and leading reason; with the begin of the window it is the key that others see.
+    -- Entity and leading reason; with the start of the window it is the key that others see.
     add column dedup_base text,
     add column window_start timestamptz,
     add column severity smallint not null default 0 check (severity between 0 and 3),

@@ -3,7 +3,7 @@ create sequence ring_positions;
 
 create table rings (
     ring_id uuid primary key,
-    -- Drawn anew with each growth: the cursor of who follows what grows.
+    -- Drawn again with each growth: the cursor of who follows what grows.
     position bigint not null default nextval('ring_positions'),
     customers integer not null,
     formed_at timestamptz not null,

@@ -5,7 +5,7 @@ create table vector_names (
     names text[] not null
 );
 
--- What Redis may lack of a payment. A row of its own, since a change of a decision would write it and its indexes anew.
+-- What Redis may lack of a payment. A row of its own, since a change of a decision would write it and its indexes again.
 create table uncounted (
     payment_id text primary key,
     attempt boolean not null,

@@ -16,7 +16,7 @@ internal sealed record CountedPayment(string PaymentId, ShopEvent Event, bool Ha
     /// <summary>Looks what is missing of a payment, and stores an outcome that is new.</summary>
     /// <returns>Null if nothing is missing, or the decision is gone.</returns>
     public static async Task<CountedPayment?> OfAsync(
-        NpgsqlConnection connection, AskedPayment asked, CancellationToken cancellation)
+        NpgsqlConnection connection, PendingPayment asked, CancellationToken cancellation)
     {
         const string Note = """
             with known as (

@@ -52,8 +52,8 @@ internal sealed class DecisionStore
     private readonly DecisionWriter _writer;
     private readonly TimeProvider _clock;
     private readonly EventCounts _events;
-    private readonly MessageGroups<AskedPayment> _fromBus;
-    private readonly MessageGroups<AskedPayment> _byRequest;
+    private readonly MessageGroups<PendingPayment> _fromBus;
+    private readonly MessageGroups<PendingPayment> _byRequest;
 
     public DecisionStore(
         NpgsqlDataSource database,
@@ -77,7 +77,7 @@ internal sealed class DecisionStore
         _fromBus = Groups();
         _byRequest = Groups();
 
-        MessageGroups<AskedPayment> Groups() =>
+        MessageGroups<PendingPayment> Groups() =>
             new(MostPayments, DecideTogetherAsync, asked => asked.LockKeys, GroupsAtOnce);
     }
 
@@ -88,7 +88,7 @@ internal sealed class DecisionStore
     {
         var began = _clock.GetTimestamp();
         using var span = StartSpan(payment);
-        var asked = new AskedPayment(payment, arrival);
+        var asked = new PendingPayment(payment, arrival);
         await (arrival == Arrival.Bus ? _fromBus : _byRequest).WriteAsync(asked, cancellation);
         var decision = asked.Decision!;
         span?.SetTag("ecom.fraud.decision", decision.Verdict.ToString().ToLowerInvariant());
@@ -100,7 +100,7 @@ internal sealed class DecisionStore
     /// <summary>Counts a payment that was decided and maybe not counted, under the same locks.</summary>
     public async Task CountAsync(PaymentAttempted payment, CancellationToken cancellation)
     {
-        var asked = new AskedPayment(payment, Arrival.Bus);
+        var asked = new PendingPayment(payment, Arrival.Bus);
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         try
         {
@@ -140,13 +140,13 @@ internal sealed class DecisionStore
         return span;
     }
 
-    private async Task DecideTogetherAsync(IReadOnlyList<AskedPayment> round, CancellationToken cancellation)
+    private async Task DecideTogetherAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         try
         {
             await ReadAsync(connection, round, cancellation);
-            AskedPayment[] undecided = [.. round.Where(asked => asked.Decision is null)];
+            PendingPayment[] undecided = [.. round.Where(asked => asked.Decision is null)];
             if (undecided.Length > 0)
             {
                 await JudgeAsync(undecided, cancellation);
@@ -166,7 +166,7 @@ internal sealed class DecisionStore
     // Takes the locks and reads all that PostgreSQL knows around the payments, in one round trip: what else a decision
     // needs of it belongs into this batch, behind the locks.
     private async Task ReadAsync(
-        NpgsqlConnection connection, IReadOnlyList<AskedPayment> round, CancellationToken cancellation)
+        NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         const string Decided = $"select {DecisionRow.Columns} from decisions where payment_id = any($1)";
 
@@ -211,7 +211,7 @@ internal sealed class DecisionStore
     }
 
     // All that Redis knows around the payments, in one round trip; then each by itself.
-    private async Task JudgeAsync(IReadOnlyList<AskedPayment> round, CancellationToken cancellation)
+    private async Task JudgeAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var active = _generations.Active;
         var store = _online.InGeneration(active.Number);
@@ -233,7 +233,7 @@ internal sealed class DecisionStore
         }
     }
 
-    private Decision Judge(AskedPayment asked, IReadOnlyList<EntityState> states, bool isDegraded)
+    private Decision Judge(PendingPayment asked, IReadOnlyList<EntityState> states, bool isDegraded)
     {
         var payment = asked.Payment;
         var vector = _events.AddTo(

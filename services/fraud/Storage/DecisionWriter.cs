@@ -25,10 +25,10 @@ internal sealed class DecisionWriter(
     /// a transaction of its own, because of further locks. Each knows its alert afterwards.
     /// </summary>
     public async Task StoreAsync(
-        NpgsqlConnection connection, IReadOnlyList<AskedPayment> round, CancellationToken cancellation)
+        NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var apart = round.ToLookup(asked => Raises(asked) || asked.Ring is { Changes: true });
-        AskedPayment[] quiet = [.. apart[false]];
+        PendingPayment[] quiet = [.. apart[false]];
         if (quiet.Length > 0)
         {
             await using var batch = new NpgsqlBatch(connection);
@@ -54,7 +54,7 @@ internal sealed class DecisionWriter(
     /// counted, so that a crash in between leaves what the count job, and a rebuild, need.
     /// </remarks>
     public async Task CountAsync(
-        NpgsqlConnection connection, IReadOnlyList<AskedPayment> round, CancellationToken cancellation)
+        NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var counted = new List<CountedPayment>();
         foreach (var asked in round)
@@ -80,7 +80,7 @@ internal sealed class DecisionWriter(
 
     // What every decision writes, alert or not: what else belongs to its transaction goes in here.
     private async Task AddAsync(
-        NpgsqlBatch batch, IReadOnlyList<AskedPayment> round, CancellationToken cancellation)
+        NpgsqlBatch batch, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         foreach (var asked in round)
         {
@@ -92,7 +92,7 @@ internal sealed class DecisionWriter(
     }
 
     private async Task StoreApartAsync(
-        NpgsqlConnection connection, AskedPayment asked, bool raises, CancellationToken cancellation)
+        NpgsqlConnection connection, PendingPayment asked, bool raises, CancellationToken cancellation)
     {
         // What is written here belongs to the payment's trace, not to that of its group.
         Activity.Current = asked.Trace;
@@ -123,11 +123,11 @@ internal sealed class DecisionWriter(
         asked.Decide(asked.Decision! with { AlertId = alertId });
     }
 
-    private bool Raises(AskedPayment asked) => asked.Decision!.Verdict != FraudDecision.Allow
+    private bool Raises(PendingPayment asked) => asked.Decision!.Verdict != FraudDecision.Allow
         && !asked.Payment.Backfill
         && clock.GetUtcNow() - asked.Payment.AttemptedAt <= options.Value.LateAfter;
 
-    private static void Measure(AskedPayment asked, bool raises)
+    private static void Measure(PendingPayment asked, bool raises)
     {
         var decision = asked.Decision!;
         var tag = new KeyValuePair<string, object?>(

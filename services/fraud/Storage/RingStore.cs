@@ -29,7 +29,7 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
 
     /// <summary>Adds to a batch: what would payments, that share no lock, do to the rings?</summary>
     /// <returns>Reads the answer, when the reader stands before it.</returns>
-    public RingQuestion Ask(NpgsqlBatch batch, IEnumerable<AskedPayment> round) => RingQuestion.Ask(
+    public RingQuestion Ask(NpgsqlBatch batch, IEnumerable<PendingPayment> round) => RingQuestion.Ask(
         batch,
         [.. round.Select(asked => RingPayment.Of(asked.Payment, _options)).OfType<RingPayment>()],
         _options);

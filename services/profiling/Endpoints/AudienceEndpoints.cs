@@ -16,7 +16,7 @@ internal static class AudienceEndpoints
 {
     private const int LongestPage = 1_000;
     private const int NamedPurposes = 20;
-    private const int AskedAtOnce = 8;
+    private const int MembersAtOnce = 8;
 
     public static void MapAudiences(this IEndpointRouteBuilder app)
     {
@@ -210,7 +210,7 @@ internal static class AudienceEndpoints
         while (await store.ReadMembersAsync(id, after, LongestPage, cancellation) is { Count: > 0 } page)
         {
             var members = await DescribeAsync(page, profiles, cancellation);
-            foreach (var some in members.Chunk(AskedAtOnce))
+            foreach (var some in members.Chunk(MembersAtOnce))
             {
                 var offered = products is null ? some : await Task.WhenAll(some.Select(async member => member with
                 {

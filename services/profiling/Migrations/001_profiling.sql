@@ -33,7 +33,7 @@ create table customers (
     segment text,
     segment_version int,
     segment_since timestamptz,
-    -- The profile is to be made anew; live when anything but an import or a new model is the cause.
+    -- The profile is to be made again; live when anything but an import or a new model is the cause.
     changed boolean not null default true,
     live boolean not null default false
 );

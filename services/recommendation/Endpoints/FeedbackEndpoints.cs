@@ -60,9 +60,9 @@ internal static class FeedbackEndpoints
 internal sealed record Feedback
 {
     /// <summary>Known customer; else the browser must be named.</summary>
-    public string? CustomerId { get; init => field = CleanText.Asked(value); }
+    public string? CustomerId { get; init => field = CleanText.ForLookup(value); }
 
-    public string? AnonymousId { get; init => field = CleanText.Asked(value); }
+    public string? AnonymousId { get; init => field = CleanText.ForLookup(value); }
 
     [Required]
     public required string ProductId { get; init => field = CleanText.Clean(value) ?? ""; }

@@ -1,2 +1,2 @@
--- What a run chose by searching: a later run fits the champion from it instead of searching anew.
+-- What a run chose by searching: a later run fits the champion from it instead of searching again.
 alter table versions add column settled jsonb;

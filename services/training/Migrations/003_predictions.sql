@@ -1,2 +1,2 @@
--- What the models of a run were foretold to take, before anything was fitted.
+-- What the models of a run were predicted to take, before anything was fitted.
 alter table runs add column predictions jsonb;

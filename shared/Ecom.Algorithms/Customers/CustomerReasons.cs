@@ -12,7 +12,7 @@ internal static class CustomerReasons
         weights.Clear();
         for (var at = 0; at < row.Length; at++)
         {
-            weights[CustomerRow.ToldAs[at]] += contributions[at];
+            weights[CustomerRow.ReasonOf[at]] += contributions[at];
         }
 
         var reasons = new CustomerReason[Reasons];

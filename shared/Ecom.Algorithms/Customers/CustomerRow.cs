@@ -32,7 +32,7 @@ public static class CustomerRow
     public static int OfOrders => 14 + (2 * _windows.Length);
 
     // For each value the one that a person reads instead: several say nearly the same.
-    internal static ReadOnlySpan<int> ToldAs =>
+    internal static ReadOnlySpan<int> ReasonOf =>
         
     [
         0, 1, 2, 2, 4, 5, 5, 5, 8, 8, 2, 0, 0, 2, 16, 16, 16, 16, 20, 20, 20, 20,

@@ -40,7 +40,7 @@ public static class CleanText
     /// An id that is asked for, as it was stored: clean. One that holds nothing stays as it is, and finds nothing.
     /// </summary>
     [return: NotNullIfNotNull(nameof(id))]
-    public static string? Asked(string? id) => Clean(id) ?? id;
+    public static string? ForLookup(string? id) => Clean(id) ?? id;
 
     /// <summary>A JSON number as text: 17850.0, as some languages write whole numbers, is 17850.</summary>
     public static string Number(JsonElement number)

@@ -84,7 +84,7 @@ internal sealed class FraudBench(SystemClient client, InstanceDirectory instance
             Gigaflops = gigaflops,
             Bare = bare,
             Scoring = scoring,
-            Asked = asked,
+            ByRequest = asked,
             Open = open,
             Full = full,
             Trips = trips,

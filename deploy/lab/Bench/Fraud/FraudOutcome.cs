@@ -26,7 +26,7 @@ internal sealed record FraudOutcome
     public required Latencies Scoring { get; init; }
 
     /// <summary>Requests at a rate.</summary>
-    public required LoadRun Asked { get; init; }
+    public required LoadRun ByRequest { get; init; }
 
     /// <summary>Bus to bus at a rate.</summary>
     public required LoadRun Open { get; init; }
@@ -82,7 +82,7 @@ internal sealed record FraudOutcome
         Targets = _targets,
         Notes =
         [
-            .. new[] { Open.FellBehind, Asked.FellBehind }.OfType<string>(),
+            .. new[] { Open.FellBehind, ByRequest.FellBehind }.OfType<string>(),
             .. HasModel ? Array.Empty<string>() : ["No model is in force: rules decided alone."],
         ],
     };
@@ -93,8 +93,8 @@ internal sealed record FraudOutcome
         ["p50Ms"] = Open.LatenciesMs.At(0.50),
         ["p99Ms"] = Open.LatenciesMs.At(0.99),
         ["p999Ms"] = Open.LatenciesMs.At(0.999),
-        ["assessP50Ms"] = Asked.LatenciesMs.At(0.50),
-        ["assessP99Ms"] = Asked.LatenciesMs.At(0.99),
+        ["assessP50Ms"] = ByRequest.LatenciesMs.At(0.50),
+        ["assessP99Ms"] = ByRequest.LatenciesMs.At(0.99),
         ["scoringP50Us"] = Scoring.At(0.50),
         ["scoringP99Us"] = Scoring.At(0.99),
         ["redisRoundTrips"] = Trips,

@@ -41,8 +41,9 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
         var responses = Learn(tellsPromotions);
         var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
         var answers = shop.Products
-            .Select(one => (Truth: one, Told: responses.For(one.Product.ProductId, one.Product.Category)))
-            .Where(answer => answer.Told is not null).Select(answer => (answer.Truth, Told: answer.Told!)).ToArray();
+            .Select(one => (Truth: one, Learnt: responses.For(one.Product.ProductId, one.Product.Category)))
+            .Where(answer => answer.Learnt is not null)
+            .Select(answer => (answer.Truth, Learnt: answer.Learnt!)).ToArray();
         return new EvaluatedModel(
             model,
             new Dictionary<string, double>
@@ -51,10 +52,10 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
                 ["in 90 %"] = Within(answers, Inner),
                 ["in 95 %"] = Within(answers, Outer),
                 ["error"] = Median(answers.Select(
-                    answer => Math.Abs(answer.Told.Elasticity - answer.Truth.Elasticity))),
+                    answer => Math.Abs(answer.Learnt.Elasticity - answer.Truth.Elasticity))),
                 ["promotions off by"] = Median(answers.SelectMany(answer => _discounts.Select(
-                    discount => ErrorOf(answer.Truth, answer.Told, discount)))),
-                [Margin] = answers.Sum(answer => Earned(answer.Truth, BestRatio(answer.Told.Elasticity)))
+                    discount => ErrorOf(answer.Truth, answer.Learnt, discount)))),
+                [Margin] = answers.Sum(answer => Earned(answer.Truth, BestRatio(answer.Learnt.Elasticity)))
                     / answers.Sum(answer => BestEarned(answer.Truth)),
             },
             wall,
@@ -82,9 +83,9 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
         return learning.Fit();
     }
 
-    private static double Within((PricedProduct Truth, PriceResponse Told)[] answers, double deviations) =>
-        answers.Average(answer => Math.Abs(answer.Told.Elasticity - answer.Truth.Elasticity)
-            <= deviations * answer.Told.Deviation ? 1.0 : 0.0);
+    private static double Within((PricedProduct Truth, PriceResponse Learnt)[] answers, double deviations) =>
+        answers.Average(answer => Math.Abs(answer.Learnt.Elasticity - answer.Truth.Elasticity)
+            <= deviations * answer.Learnt.Deviation ? 1.0 : 0.0);
 
     // Of the units that a promotion brings beyond those of the same days without it.
     private double ErrorOf(PricedProduct truth, PriceResponse told, double discount)

@@ -15,9 +15,9 @@ internal static class SituationMessages
 
     /// <summary>Contract messages in the order of time: checkouts, payments, orders, disputes.</summary>
     public static IEnumerable<object> Of(IEnumerable<StagedPayment> payments) =>
-        payments.SelectMany(Told).OrderBy(told => told.At).Select(told => told.Message);
+        payments.SelectMany(MessagesOf).OrderBy(told => told.At).Select(told => told.Message);
 
-    private static IEnumerable<(DateTimeOffset At, object Message)> Told(StagedPayment payment)
+    private static IEnumerable<(DateTimeOffset At, object Message)> MessagesOf(StagedPayment payment)
     {
         var shopper = payment.Shopper;
         if (shopper.CustomerId is not null)

@@ -5,7 +5,7 @@ namespace Ecom.Forecasting.Endpoints;
 
 /// <summary>What somebody else sells a product for, as it is told.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ToldMarketPrice
+internal sealed record MarketPriceRequest
 {
     public required string ProductId { get; init; }
 

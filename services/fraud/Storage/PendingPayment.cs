@@ -7,11 +7,11 @@ using Ecom.Fraud.Rings;
 namespace Ecom.Fraud.Storage;
 
 /// <summary>A payment that waits for its decision, alone or together with others.</summary>
-internal sealed class AskedPayment
+internal sealed class PendingPayment
 {
     /// <param name="payment">As it came, in the current trace.</param>
     /// <param name="arrival">The way it came.</param>
-    public AskedPayment(PaymentAttempted payment, Arrival arrival)
+    public PendingPayment(PaymentAttempted payment, Arrival arrival)
     {
         Payment = payment with { AttemptedAt = StoredTime.Of(payment.AttemptedAt) };
         Arrival = arrival;

@@ -4,7 +4,7 @@ namespace Ecom.Forecasting.Endpoints;
 
 /// <summary>How a product is bought, as it is told.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ToldSupply
+internal sealed record SupplyRequest
 {
     /// <summary>Who sells it to the shop.</summary>
     public string? Supplier { get; init; }
