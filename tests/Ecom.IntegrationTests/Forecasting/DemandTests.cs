@@ -34,6 +34,20 @@ public sealed class DemandTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
+    public async Task Three_days_of_sales_are_forecast_and_a_product_without_any_is_explained()
+    {
+        await Shop.StockAsync("unsold", 5);
+        await Shop.SellAsync("new", days: 3, unitsOn: _ => 2);
+
+        var fresh = await Shop.ForecastAsync("new", f => f.HistoryDays == 3);
+        using var unsold = await Shop.Service.CreateClient("read").GetAsync("/v1/products/unsold/forecast");
+
+        Assert.Equal(56, fresh.Next28Days, 0.5);
+        Assert.Equal(404, (int)unsold.StatusCode);
+        Assert.Contains("not sold recently", await unsold.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Days_without_a_sale_in_the_whole_shop_are_days_without_demand()
     {
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3, until: 40);
