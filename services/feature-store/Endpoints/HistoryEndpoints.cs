@@ -12,6 +12,7 @@ internal static class HistoryEndpoints
         app.MapGet("/v1/history/interactions", GetInteractions)
             .WithName(nameof(GetInteractions))
             .WithSummary("Interactions with products, after <= time < before, oldest first, one JSON object per line.")
+            .WithDescription("A weight of 0 is a dislike.")
             .Produces<InteractionRow>(contentType: "application/x-ndjson")
             .RequireScope(Scopes.Ops);
         app.MapGet("/v1/history/ratings", GetRatings)
@@ -22,12 +23,14 @@ internal static class HistoryEndpoints
         app.MapGet("/v1/history/orders", GetOrders)
             .WithName(nameof(GetOrders))
             .WithSummary("Orders with their lines, after <= time < before, oldest first, one JSON object per line.")
+            .WithDescription("refunded is an amount.")
             .Produces<OrderRow>(contentType: "application/x-ndjson")
             .RequireScope(Scopes.Ops);
         app.MapGet("/v1/history/visits", GetVisits)
             .WithName(nameof(GetVisits))
             .WithSummary("Hours in which known customers were in the shop, after <= time, oldest first, one JSON "
                 + "object a line.")
+            .WithDescription("knownAt is later than at if the customer signed in later.")
             .Produces<VisitRow>(contentType: "application/x-ndjson")
             .RequireScope(Scopes.Ops);
     }

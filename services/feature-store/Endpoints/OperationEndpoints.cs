@@ -42,7 +42,7 @@ internal static class OperationEndpoints
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/log-fills", BeginLogFill)
             .WithName(nameof(BeginLogFill))
-            .WithSummary("Reads ingestion's log from the start and adds what is missing.")
+            .WithSummary("Reads ingestion's log from the start, adds what is missing, then rebuilds.")
             .RequireScope(Scopes.Ops);
     }
 

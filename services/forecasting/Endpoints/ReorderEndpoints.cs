@@ -23,6 +23,7 @@ internal static class ReorderEndpoints
             .WithName(nameof(AcceptReorderProposal))
             .WithSummary("Accepts a proposal, with another quantity or day if the body says so. The order counts "
                 + "as stock until it arrives, or that day is over.")
+            .WithDescription("Accept it again to change quantity or expectedAt.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/received", ReceiveReorderProposal)
             .WithName(nameof(ReceiveReorderProposal))

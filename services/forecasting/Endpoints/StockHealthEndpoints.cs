@@ -13,6 +13,7 @@ internal static class StockHealthEndpoints
             .WithName(nameof(GetStockHealth))
             .WithSummary("Stock compared with expected sales, worst first. state: out_of_stock, low, overstock, unsold "
                 + "or healthy; none means all. format=csv gives a file for spreadsheets.")
+            .WithDescription("overstock is stock for more than 90 days.")
             .RequireScope(Scopes.Read);
 
     private static async Task<Results<Ok<IReadOnlyList<StockHealth>>, FileContentHttpResult, ValidationProblem>>

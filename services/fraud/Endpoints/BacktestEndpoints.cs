@@ -14,6 +14,10 @@ internal static class BacktestEndpoints
         app.MapPost("/v1/rules/{code}/versions/{version:int}/backtest", BacktestRule)
             .WithName(nameof(BacktestRule))
             .WithSummary("Tests a version on past payments, with the labels known then and now.")
+            .WithDescription(
+                "Counts the payments held, frauds caught and false positives between from and to, by the labels "
+                + "known at knownAt (default to) and now. notStored names features that older decisions lack. It "
+                + "reads up to 2,000,000 payments, and a replica runs one back-test at a time.")
             .RequireScope(Scopes.Fraud);
 
     private static async Task<Results<Ok<BacktestResponse>, ValidationProblem, ProblemHttpResult>> BacktestRule(

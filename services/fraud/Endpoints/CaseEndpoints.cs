@@ -26,7 +26,8 @@ internal static class CaseEndpoints
             .WithSummary("Cases in the order of opening; continue with after=next.");
         cases.MapPost("", OpenCase)
             .WithName(nameof(OpenCase))
-            .WithSummary("Opens a case by hand; alerts of its customer or device join it.");
+            .WithSummary("Opens a case by hand; alerts of its customer or device join it.")
+            .WithDescription("Repeating it with the same caseId is safe.");
         cases.MapGet("/{caseId:guid}", GetCase).WithName(nameof(GetCase)).WithSummary("One case.");
         cases.MapGet("/{caseId:guid}/notes", GetCaseNotes)
             .WithName(nameof(GetCaseNotes))
@@ -41,16 +42,18 @@ internal static class CaseEndpoints
         Map(cases, "reopen", CaseAction.Reopen, "ReopenCase",
             "Reopens a case, with the alerts that were closed with it, for a reason.");
         Map(cases, "assign", CaseAction.Assign, "AssignCase", "Assigns a case to somebody, or to nobody.");
-        Map(cases, "lock", CaseAction.Lock, "LockCase", "Locks a case: others cannot change it meanwhile.");
+        Map(cases, "lock", CaseAction.Lock, "LockCase",
+            "Locks a case for some minutes (default 30, at most 480): others who change it meanwhile get 423.");
         Map(cases, "unlock", CaseAction.Unlock, "UnlockCase", "Unlocks a case.");
         Map(cases, "snooze", CaseAction.Snooze, "SnoozeCase",
             "Snoozes a case until a time, or until it becomes more severe.");
         cases.MapPost("/{caseId:guid}/merge", MergeCases)
             .WithName(nameof(MergeCases))
-            .WithSummary("Merges other cases into this one.");
+            .WithSummary("Merges other cases into this one, with their alerts and notes.");
         cases.MapPost("/bulk", ChangeCases)
             .WithName(nameof(ChangeCases))
-            .WithSummary("The same for up to 100 cases, each with its own result.");
+            .WithSummary("The same for up to 100 cases, each with its own result.")
+            .WithDescription("action is an operation such as close, with is its body, cases are ids with versions.");
     }
 
     private static void Map(RouteGroupBuilder cases, string path, string action, string name, string summary) =>

@@ -30,6 +30,7 @@ internal static class DecisionEndpoints
         app.MapGet("/v1/decisions/verification", GetVerification)
             .WithName(nameof(GetVerification))
             .WithSummary("Repeats stored decisions and compares the bits; by payment id, continue with after=next.")
+            .WithDescription("Payments are judged by the rules of their time; same is null if those rules are gone.")
             .RequireScope(Scopes.Fraud, Scopes.Ops);
     }
 

@@ -16,6 +16,9 @@ internal static class FeatureEndpoints
         app.MapGet("/v1/features/{entity}/{id}", GetFeatures)
             .WithName(nameof(GetFeatures))
             .WithSummary("What is currently known of a customer, card, device, address or other entity.")
+            .WithDescription(
+                "entity is customer, card, device, ip, address, ipNetwork, emailDomain or terminal. Cards and "
+                + "addresses are named by their hash.")
             .RequireScope(Scopes.Fraud);
 
     private static async Task<Results<Ok<RememberedFeatures>, ValidationProblem>> GetFeatures(

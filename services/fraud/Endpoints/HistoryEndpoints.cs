@@ -14,6 +14,10 @@ internal static class HistoryEndpoints
             .WithSummary(
                 "Payments with their vectors and labels, from <= time < to, oldest first, a JSON object per line; the "
                 + "first line names the features.")
+            .WithDescription(
+                "The first line has names, unlabelled (names that no label affects) and labelMaturityDays. Of a "
+                + "payment, a null in values is missing, score is that of the rules, and card is a number that holds "
+                + "only within this answer.")
             .Produces<PastPaymentLine>(contentType: "application/x-ndjson")
             .RequireScope(Scopes.Ops);
 

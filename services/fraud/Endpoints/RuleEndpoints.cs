@@ -25,13 +25,15 @@ internal static class RuleEndpoints
             .WithSummary("The rules in force, and the features that rules can use.");
         group.MapPost("", PostRule)
             .WithName(nameof(PostRule))
-            .WithSummary("Drafts the next version of a rule, or a new rule.");
+            .WithSummary("Drafts the next version of a rule, or a new rule.")
+            .WithDescription("The condition is when, as text, or expression, in the JSON form.");
         group.MapPost("/validate", ValidateRule)
             .WithName(nameof(ValidateRule))
             .WithSummary("Checks a condition: errors with their places, or both forms and the cost.");
         group.MapPost("/explain", ExplainRule)
             .WithName(nameof(ExplainRule))
-            .WithSummary("Which conditions hold for a decided payment, or for given values.");
+            .WithSummary("Which conditions hold for a decided payment, or for given values.")
+            .WithDescription("Name a paymentId, or give features and texts.");
         group.MapGet("/{code}/versions", GetRuleVersions)
             .WithName(nameof(GetRuleVersions))
             .WithSummary("Versions of a rule, newest first.");

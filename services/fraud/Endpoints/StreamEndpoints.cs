@@ -21,6 +21,10 @@ internal static class StreamEndpoints
         app.MapGet("/v1/alerts/stream", StreamAlerts)
             .WithName(nameof(StreamAlerts))
             .WithSummary("Events as they happen (text/event-stream); resumes after Last-Event-ID, or after=.")
+            .WithDescription(
+                "kinds chooses among alert.raised, alert.updated, alert.escalated, case.opened, case.updated, "
+                + "case.closed and case.reopened. Reconnect with Last-Event-ID, to any replica, to miss nothing. A "
+                + "stream ends after an hour; a replica serves 50 (Fraud:Alerts:MaxStreams).")
             .RequireScope(Scopes.Fraud);
 
     private static async Task<IResult> StreamAlerts(

@@ -40,7 +40,8 @@ internal static class ReportEndpoints
         reports.MapGet("/second-order", GetSecondOrder)
             .WithName(nameof(GetSecondOrder))
             .WithSummary("Products of first orders by the share of their buyers who ordered again within some days "
-                + "(default 90). format: json or csv.");
+                + "(default 90). format: json or csv.")
+            .WithDescription("isCertain says that the difference from other products is more than chance.");
     }
 
     private static async Task<Results<Ok<IReadOnlyList<SegmentValue>>, ValidationProblem, FileContentHttpResult>>

@@ -20,6 +20,11 @@ internal static class RecommendationEndpoints
         app.MapGet("/v1/recommendations", GetRecommendations)
             .WithName(nameof(GetRecommendations))
             .WithSummary("Products for a placement and a visitor, best first, with reasons; never empty.")
+            .WithDescription(
+                "Repeat a filter for several values; attributes are name:value, prices are in minor units. In the "
+                + "answer, filtered is kept, relaxed, short or empty. Send next as cursor for a further page without "
+                + "repeats. ignored names unknown parameters and values; strict=true refuses unknown parameters. "
+                + "preview=true says that no visitor sees the answer, so no metric counts it.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read, Scopes.Collect)
             .AllowPages();

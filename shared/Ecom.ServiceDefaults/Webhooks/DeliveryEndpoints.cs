@@ -21,7 +21,9 @@ internal static class DeliveryEndpoints
             .WithSummary("Sends a finished delivery again, with the same id.");
         webhooks.MapPost("/{webhookId:guid}/replay", ReplayDeliveries)
             .WithName(nameof(ReplayDeliveries))
-            .WithSummary("Sends the dead letters of a range of events or of a time again, with the same ids.");
+            .WithSummary("Sends the dead letters of a range of events or of a time again, with the same ids.")
+            .WithDescription(
+                "from and to are positions, since and until times; delivered=true sends delivered ones too.");
     }
 
     private static async Task<Results<Ok<Page<Delivery>>, ValidationProblem, ProblemHttpResult>> GetDeliveries(
