@@ -12,6 +12,8 @@ internal sealed class RingQuestion
     private const int MostLinks = 50;
 
     // Ties first, so that whoever many share brings in nobody; then customers with their rings; then what these have.
+    // Their devices and cards are asked for as "no address": with the kinds named, the server may go through the ties
+    // of all customers by the primary key.
     private const string Sql = """
         with link as (
             select * from unnest($1, $2, $3, $4, $5) as link (kind, entity, since, until, most)
@@ -45,7 +47,7 @@ internal sealed class RingQuestion
         select 'link', member.customer_id, has.kind, has.entity, null, null, null, has.last_at, null
         from member cross join lateral (
             select kind, entity, last_at from ring_ties
-            where ring_ties.customer_id = member.customer_id and kind in ('Device', 'Card') and last_at > $7
+            where ring_ties.customer_id = member.customer_id and kind <> 'Ip' and last_at > $7
             order by last_at desc, kind, entity
             limit $8) as has
         """;
