@@ -38,7 +38,9 @@ services:
     image: postgres:15
     restart: unless-stopped
     shm_size: 256m
-    command: ["postgres", "-c", "shared_buffers=256MB", "-c", "max_connections=120", "-c", "max_locks_per_transaction=512"]
+    command: >-
+      postgres -c shared_buffers=256MB -c max_connections=120 -c max_locks_per_transaction=512
+      -c default_statistics_target=20
     environment:
       POSTGRES_DB: ecom
       POSTGRES_USER: postgres

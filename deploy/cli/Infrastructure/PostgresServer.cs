@@ -153,6 +153,8 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         # The raw log has a partition a day: a query over years locks thousands of tables.
         max_locks_per_transaction = 512
         jit = off
+        # Growing tables are analysed again and again: the default sample took a fifth of its time in imports.
+        default_statistics_target = 20
         timezone = 'UTC'
         log_timezone = 'UTC'
         lc_messages = 'C'
