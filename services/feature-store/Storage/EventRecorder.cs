@@ -15,7 +15,7 @@ namespace Ecom.FeatureStore.Storage;
 /// </remarks>
 internal sealed class EventRecorder
 {
-    private const int MostMessages = 32;
+    private const int MostMessages = 256;
 
     private readonly NpgsqlDataSource _database;
     private readonly OnlineFeatures _online;
@@ -204,18 +204,29 @@ internal sealed class EventRecorder
     private static async Task LinkAsync(
         NpgsqlConnection connection, IEnumerable<ShopEvent> events, CancellationToken cancellation)
     {
+        // In one order everywhere, so that two replicas never wait for each other in a circle.
         const string Sql = """
             insert into identities (anonymous, customer, identified_at)
-            values (@Anonymous, @Customer, @At)
+            select distinct on (anonymous) *
+            from unnest(@Browsers, @Customers, @Times) as link (anonymous, customer, at)
+            order by anonymous, at desc, customer desc
             on conflict (anonymous) do update
             set customer = excluded.customer, identified_at = excluded.identified_at
             where (excluded.identified_at, excluded.customer) > (identities.identified_at, identities.customer)
             """;
 
-        foreach (var found in events.Where(e => e is { Kind: ShopEventKind.CustomerIdentified, Anonymous: not null }))
+        var links = events.Where(e => e is { Kind: ShopEventKind.CustomerIdentified, Anonymous: not null }).ToArray();
+        if (links.Length > 0)
         {
-            var at = TimeOf(found).UtcDateTime;
-            await connection.ExecuteAsync(Sql, new { found.Anonymous, found.Customer, At = at }, cancellation);
+            await connection.ExecuteAsync(
+                Sql,
+                new
+                {
+                    Browsers = Array.ConvertAll(links, link => link.Anonymous),
+                    Customers = Array.ConvertAll(links, link => link.Customer),
+                    Times = Array.ConvertAll(links, link => TimeOf(link).UtcDateTime),
+                },
+                cancellation);
         }
     }
 

@@ -16,7 +16,7 @@ internal sealed class SalesStore
     private const string UsualShare = "0.8";
     private const string FewOrders = "5";
 
-    private const int MostOrders = 64;
+    private const int MostOrders = 256;
 
     // Sales of a page of products by day, with what was set aside.
     private const string DailySales = $"""

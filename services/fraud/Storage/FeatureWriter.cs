@@ -12,7 +12,7 @@ namespace Ecom.Fraud.Storage;
 /// <remarks>Redis knows each message by its id, so a redelivery adds nothing; sightings are a set.</remarks>
 internal sealed class FeatureWriter
 {
-    private const int MostMessages = 64;
+    private const int MostMessages = 256;
 
     // What comes together changes each entity once.
     private const int MessagesOfRebuild = 1_000;

@@ -17,7 +17,7 @@ namespace Ecom.Profiling.Storage;
 /// </summary>
 internal sealed class CustomerHistory
 {
-    private const int MostMessages = 64;
+    private const int MostMessages = 256;
 
     // Profiles follow twice a second: so long, visits of many customers become one change each.
     private static readonly TimeSpan _gathering = TimeSpan.FromMilliseconds(250);

@@ -53,7 +53,7 @@ internal sealed class BrowserLinks
             rated_at = greatest(visitor_products.rated_at, excluded.rated_at)
         """;
 
-    private const int MostMessages = 64;
+    private const int MostMessages = 256;
 
     private readonly NpgsqlDataSource _database;
     private readonly ErasedIds _erased;

@@ -15,7 +15,7 @@ internal sealed class VisitorStore
     /// </summary>
     public const string IsDisliked = "(hidden or coalesce(rating < 3, false))";
 
-    private const int MostMessages = 64;
+    private const int MostMessages = 256;
     private static readonly TimeSpan _gathering = TimeSpan.FromMilliseconds(100);
 
     private readonly NpgsqlDataSource _database;
