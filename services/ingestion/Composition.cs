@@ -1,3 +1,6 @@
+using Ecom.Contracts.Customers;
+using Ecom.Contracts.Orders;
+using Ecom.Contracts.Payments;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Endpoints;
 using Ecom.Ingestion.Envelopes;
@@ -23,6 +26,8 @@ internal static class Composition
         builder.AddServiceDefaults("ingestion");
         builder.AddPostgres(typeof(Composition).Assembly, needsWrites: true);
         builder.AddMessaging(typeof(Composition).Assembly);
+        builder.Services.Configure<MessagingOptions>(
+            options => options.Bundled = [typeof(OrderPlaced), typeof(PaymentAttempted), typeof(CustomerIdentified)]);
         builder.Services.AddOptions<IngestionOptions>()
             .BindConfiguration(IngestionOptions.Section).ValidateDataAnnotations()
             .Validate(

@@ -6,7 +6,7 @@ using MassTransit;
 namespace Ecom.Forecasting.Consumers;
 
 /// <summary>Adds what was sold; robots count nothing. Idempotent: order and product are the key.</summary>
-[Gathered]
+[Gathered(InBundles = true)]
 internal sealed class OrderPlacedConsumer(SalesStore sales) : IConsumer<OrderPlaced>
 {
     public Task Consume(ConsumeContext<OrderPlaced> context) =>

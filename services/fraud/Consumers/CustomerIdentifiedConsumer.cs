@@ -7,7 +7,7 @@ using MassTransit;
 namespace Ecom.Fraud.Consumers;
 
 /// <summary>Links a browser's payments to the customer it turned out to be, and the customer to the device.</summary>
-[Gathered]
+[Gathered(InBundles = true)]
 internal sealed class CustomerIdentifiedConsumer(FeatureWriter writer) : IConsumer<CustomerIdentified>
 {
     public Task Consume(ConsumeContext<CustomerIdentified> context) =>

@@ -7,7 +7,7 @@ using MassTransit;
 namespace Ecom.Fraud.Consumers;
 
 /// <summary>Remembers since when a customer orders, and from which device and address.</summary>
-[Gathered]
+[Gathered(InBundles = true)]
 internal sealed class OrderPlacedConsumer(FeatureWriter writer) : IConsumer<OrderPlaced>
 {
     public Task Consume(ConsumeContext<OrderPlaced> context) =>

@@ -6,7 +6,7 @@ using MassTransit;
 namespace Ecom.Fraud.Consumers;
 
 /// <summary>Decides a payment. Idempotent: the payment's own row tells that it was decided.</summary>
-[Gathered]
+[Gathered(InBundles = true)]
 internal sealed class PaymentAttemptedConsumer(DecisionStore decisions) : IConsumer<PaymentAttempted>
 {
     public Task Consume(ConsumeContext<PaymentAttempted> context) =>

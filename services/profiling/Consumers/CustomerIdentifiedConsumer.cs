@@ -6,7 +6,7 @@ using MassTransit;
 namespace Ecom.Profiling.Consumers;
 
 /// <summary>Keeps country and age of the account, and which browser is the customer's.</summary>
-[Gathered]
+[Gathered(InBundles = true)]
 internal sealed class CustomerIdentifiedConsumer(CustomerHistory history) : IConsumer<CustomerIdentified>
 {
     public Task Consume(ConsumeContext<CustomerIdentified> context) =>

@@ -6,7 +6,7 @@ using MassTransit;
 namespace Ecom.Profiling.Consumers;
 
 /// <summary>Keeps orders and baskets; robots count nothing.</summary>
-[Gathered]
+[Gathered(InBundles = true)]
 internal sealed class OrderPlacedConsumer(CustomerHistory history) : IConsumer<OrderPlaced>
 {
     public Task Consume(ConsumeContext<OrderPlaced> context) =>

@@ -8,7 +8,7 @@ using MassTransit;
 namespace Ecom.Recommendation.Consumers;
 
 /// <summary>Hands a browser's history, cart and what it hid over to the customer it turned out to be.</summary>
-[Gathered]
+[Gathered(InBundles = true)]
 internal sealed class CustomerIdentifiedConsumer(
     BrowserLinks links, Reactions reactions, ImportedVisitors imported)
     : IConsumer<CustomerIdentified>

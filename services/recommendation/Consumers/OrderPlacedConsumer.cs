@@ -9,7 +9,7 @@ using MassTransit;
 namespace Ecom.Recommendation.Consumers;
 
 /// <summary>Remembers what was bought, so that it is not recommended again and tells what goes together.</summary>
-[Gathered]
+[Gathered(InBundles = true)]
 internal sealed class OrderPlacedConsumer(
     VisitorStore visitors, OutcomeStore outcomes, Reactions reactions, ImportedVisitors imported)
     : IConsumer<OrderPlaced>

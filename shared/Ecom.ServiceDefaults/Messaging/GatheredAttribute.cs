@@ -5,4 +5,11 @@ namespace Ecom.ServiceDefaults.Messaging;
 /// <see cref="MessagingOptions.GatheredMessages"/> says.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class)]
-public sealed class GatheredAttribute : Attribute;
+public sealed class GatheredAttribute : Attribute
+{
+    /// <summary>
+    /// Whether messages that are published in bulk reach it in bundles, one delivery for many. It still consumes each
+    /// by itself. Worth it for small messages that come by the thousand.
+    /// </summary>
+    public bool InBundles { get; set; }
+}

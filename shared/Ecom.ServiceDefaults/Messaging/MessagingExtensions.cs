@@ -1,4 +1,5 @@
 using System.Reflection;
+using Ecom.ServiceDefaults.Messaging.Bundles;
 using Ecom.ServiceDefaults.Messaging.Failures;
 using MassTransit;
 using Microsoft.AspNetCore.Builder;
@@ -35,6 +36,7 @@ public static class MessagingExtensions
         });
         builder.Services.AddSingleton<Broker>();
         builder.Services.AddSingleton<BrokerWait>();
+        builder.Services.AddSingleton<Unbundling>();
         builder.Services.AddMassTransit(bus => AddConsumers(bus, types));
         if (types.Length > 0)
         {
@@ -80,29 +82,7 @@ public static class MessagingExtensions
             bus.AddConsumer(type);
         }
 
-        bus.AddConfigureEndpointsCallback((context, name, endpoint) =>
-        {
-            var gathered = QueuesOf(types.Where(IsGathered), context.GetRequiredService<ServiceIdentity>()).Names;
-            var options = context.GetRequiredService<IOptions<MessagingOptions>>().Value;
-            var gathers = gathered.Contains(name);
-            endpoint.ConcurrentMessageLimit = gathers ? options.GatheredMessages : options.ConcurrentMessages;
-            endpoint.PrefetchCount = gathers
-                ? (ushort)Math.Max(options.GatheredMessages, options.Prefetch)
-                : options.Prefetch;
-            endpoint.UseMessageRetry(retry =>
-            {
-                retry.Ignore<UnusableMessageException>();
-                retry.Intervals([.. options.Retries]);
-            });
-            endpoint.UseFailedMessages(context.GetRequiredService<FailedMessages>());
-            if (endpoint is IRabbitMqReceiveEndpointConfigurator queue)
-            {
-                foreach (var argument in FailureQueues.ArgumentsOf(name))
-                {
-                    queue.SetQueueArgument(argument.Key, argument.Value);
-                }
-            }
-        });
+        bus.AddConfigureEndpointsCallback((context, name, endpoint) => Configure(endpoint, name, types, context));
         bus.UsingRabbitMq((context, broker) =>
         {
             broker.ConfigureJsonSerializerOptions(EnvelopeConverter.AddTo);
@@ -113,14 +93,41 @@ public static class MessagingExtensions
         });
     }
 
-    private static bool IsGathered(Type consumer) => consumer.IsDefined(typeof(GatheredAttribute), inherit: false);
-
-    private static ConsumerQueues QueuesOf(IEnumerable<Type> types, ServiceIdentity identity)
+    private static void Configure(
+        IReceiveEndpointConfigurator endpoint, string name, Type[] types, IServiceProvider services)
     {
-        var names = QueueNames(identity);
-        var consumer = typeof(IEndpointNameFormatter).GetMethod(nameof(IEndpointNameFormatter.Consumer))!;
-        return new ConsumerQueues([.. types
-            .Select(type => (string)consumer.MakeGenericMethod(type).Invoke(names, null)!)
-            .Order(StringComparer.Ordinal)]);
+        var identity = services.GetRequiredService<ServiceIdentity>();
+        var consumer = types.FirstOrDefault(type => QueueOf(type, identity) == name);
+        var gathered = consumer?.GetCustomAttribute<GatheredAttribute>();
+        var options = services.GetRequiredService<IOptions<MessagingOptions>>().Value;
+        endpoint.ConcurrentMessageLimit = gathered is null ? options.ConcurrentMessages : options.GatheredMessages;
+        endpoint.PrefetchCount = gathered is null
+            ? options.Prefetch
+            : (ushort)Math.Max(options.GatheredMessages, options.Prefetch);
+        endpoint.UseMessageRetry(retry =>
+        {
+            retry.Ignore<UnusableMessageException>();
+            retry.Intervals([.. options.Retries]);
+        });
+        endpoint.UseFailedMessages(services.GetRequiredService<FailedMessages>());
+        if (gathered is { InBundles: true })
+        {
+            services.GetRequiredService<Unbundling>().AddTo(endpoint, name, consumer!);
+        }
+
+        if (endpoint is IRabbitMqReceiveEndpointConfigurator queue)
+        {
+            foreach (var argument in FailureQueues.ArgumentsOf(name))
+            {
+                queue.SetQueueArgument(argument.Key, argument.Value);
+            }
+        }
     }
+
+    private static ConsumerQueues QueuesOf(IEnumerable<Type> types, ServiceIdentity identity) =>
+        new([.. types.Select(type => QueueOf(type, identity)).Order(StringComparer.Ordinal)]);
+
+    private static string QueueOf(Type consumer, ServiceIdentity identity) =>
+        (string)typeof(IEndpointNameFormatter).GetMethod(nameof(IEndpointNameFormatter.Consumer))!
+            .MakeGenericMethod(consumer).Invoke(QueueNames(identity), null)!;
 }

@@ -13,7 +13,7 @@ public sealed class MessagingOptions
     /// </summary>
     public IReadOnlyList<string> Subscribers { get; set; } = [];
 
-    /// <summary>Workers that publish a backlog of the outbox, each 64 messages at once. Default 2.</summary>
+    /// <summary>Workers that publish a backlog of the outbox, each 256 messages at once. Default 2.</summary>
     [Range(1, 8)]
     public int RelayWorkers { get; init; } = 2;
 
@@ -49,6 +49,12 @@ public sealed class MessagingOptions
     /// the last it is parked. Null: 10 seconds, 1 minute, 10 minutes, 1 hour, which outlasts an outage of an hour.
     /// </summary>
     public IReadOnlyList<TimeSpan>? LaterRetryDelays { get; set; }
+
+    /// <summary>
+    /// Types that are also published in bundles when many wait, for consumers with
+    /// <see cref="GatheredAttribute.InBundles"/>. Set in code. Default: none.
+    /// </summary>
+    public IReadOnlyCollection<Type> Bundled { get; set; } = [];
 
     // A default of a list is not replaced by the configuration but added to: hence null.
     internal IReadOnlyList<TimeSpan> Retries => RetryDelays ??

@@ -45,12 +45,14 @@ internal sealed partial class OutboxRelay(
     internal const string ClaimSettings =
         "select set_config('synchronous_commit', 'off', true), set_config('enable_seqscan', 'off', true)";
 
-    private const int RowsAtOnce = 64;
+    private const int RowsAtOnce = 256;
     private static readonly TimeSpan _pollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan _publishTimeout = TimeSpan.FromSeconds(20);
     private static readonly Meter _meter = new("Ecom.Messaging");
     private static readonly Counter<long> _published =
         _meter.CreateCounter<long>("ecom.outbox.published", "{message}", "Messages published from the outbox.");
+
+    private readonly HashSet<string> _bundled = [.. options.Value.Bundled.Select(Envelopes.ExchangeOf)];
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -183,7 +185,7 @@ internal sealed partial class OutboxRelay(
         await using var connection = transaction.Connection!;
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(_publishTimeout);
-        await publisher.PublishAsync(rows, clock.GetUtcNow(), timeout.Token);
+        await publisher.PublishAsync(rows, _bundled, clock.GetUtcNow(), timeout.Token);
         await transaction.CommitAsync(cancellation);
         _published.Add(rows.Count);
     }

@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.Messaging.Bundles;
 using Ecom.ServiceDefaults.Messaging.Failures;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using RabbitMQ.Client.Exceptions;
@@ -8,7 +9,8 @@ namespace Ecom.ServiceDefaults.Messaging;
 /// Healthy when each queue of this service has a consumer: a connection alone says nothing, consumers can vanish
 /// behind it. Shows depth, consumers and failed messages of each, and what waits in the delay queues to be tried again.
 /// </summary>
-internal sealed class QueueCheck(Broker broker, ConsumerQueues queues, FailureQueues failures, ParkedCounts parked)
+internal sealed class QueueCheck(
+    Broker broker, ConsumerQueues queues, FailureQueues failures, ParkedCounts parked, Unbundling bundles)
     : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(
@@ -34,7 +36,7 @@ internal sealed class QueueCheck(Broker broker, ConsumerQueues queues, FailureQu
             var errors = await broker.ReadQueueAsync(FailureQueues.ErrorsOf(name), cancellation);
             data[name] = new
             {
-                messages = queue?.Messages ?? 0,
+                messages = (queue?.Messages ?? 0) + bundles.HeldOf(name),
                 consumers = queue?.Consumers ?? 0,
                 errors = parked.Of(name) + (errors?.Messages ?? 0),
             };

@@ -1,0 +1,57 @@
+using System.Buffers;
+using System.Globalization;
+using System.Text;
+using Ecom.ServiceDefaults.Messaging.Bundles;
+
+namespace Ecom.ServiceDefaults.Messaging;
+
+/// <summary>
+/// Puts stored JSON into MassTransit's envelope as it is: reading and writing it again would be most of the cost of
+/// publishing. Ids, types and times need no escaping.
+/// </summary>
+internal static class Envelopes
+{
+    private const int HeadLength = 320;
+
+    /// <summary>The exchange of a type, and its name in an envelope: <c>Namespace:Type</c>.</summary>
+    public static string ExchangeOf(Type type) => $"{type.Namespace}:{type.Name}";
+
+    /// <summary>One message.</summary>
+    public static ReadOnlyMemory<byte> Of(Guid messageId, string exchange, byte[] json, DateTimeOffset now)
+    {
+        var envelope = Open(messageId, exchange, json.Length, now);
+        envelope.Write(json);
+        envelope.Write("}"u8);
+        return envelope.WrittenMemory;
+    }
+
+    /// <summary>Messages of one type as a <see cref="Bundle{T}"/>.</summary>
+    public static ReadOnlyMemory<byte> Of(Guid bundleId, IReadOnlyList<OutboxRow> rows, DateTimeOffset now)
+    {
+        var envelope = Open(
+            bundleId, BundleRoute.TypeOf(rows[0].Exchange), rows.Sum(row => row.Body.Length + 64), now);
+        envelope.Write("""{"items":["""u8);
+        foreach (var (at, row) in rows.Index())
+        {
+            Encoding.UTF8.GetBytes($$"""{"messageId":"{{row.MessageId}}","message":""", envelope);
+            envelope.Write(row.Body);
+            envelope.Write(at < rows.Count - 1 ? "},"u8 : "}"u8);
+        }
+
+        envelope.Write("]}}"u8);
+        return envelope.WrittenMemory;
+    }
+
+    private static ArrayBufferWriter<byte> Open(Guid messageId, string type, int length, DateTimeOffset now)
+    {
+        var head = string.Create(
+            CultureInfo.InvariantCulture,
+            $$"""
+            {"messageId":"{{messageId}}","sentTime":"{{now:O}}",
+            "messageType":["urn:message:{{type}}"],"message":
+            """);
+        var envelope = new ArrayBufferWriter<byte>(HeadLength + length);
+        Encoding.UTF8.GetBytes(head, envelope);
+        return envelope;
+    }
+}

@@ -1,0 +1,183 @@
+using System.Collections.Concurrent;
+using System.Net.Http.Json;
+using System.Text.Json;
+using Dapper;
+using Ecom.Contracts;
+using Ecom.Contracts.Orders;
+using Ecom.Forecasting;
+using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Messaging.Bundles;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using MassTransit;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Messaging;
+
+/// <summary>Forecasting, publishing orders to itself as ingestion would.</summary>
+public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+{
+    private const string Queue = "forecasting-order-placed";
+    private const string Exchange = "Ecom.Contracts.Orders:OrderPlaced";
+    private readonly Deliveries _deliveries = new();
+    private ServiceHost _service = null!;
+
+    private NpgsqlDataSource Database => _service.Services.GetRequiredService<NpgsqlDataSource>();
+
+    private Broker Broker => _service.Services.GetRequiredService<Broker>();
+
+    public async Task InitializeAsync() => _service = await ServiceHost.StartAsync(
+        app =>
+        {
+            app.AddForecasting();
+            app.Services.AddSingleton<IConsumeObserver>(_deliveries);
+            app.Services.Configure<MessagingOptions>(options =>
+            {
+                options.Bundled = [typeof(OrderPlaced)];
+                options.RetryDelays = options.LaterRetryDelays = [TimeSpan.FromMilliseconds(10)];
+            });
+        },
+        app => app.MapForecasting(),
+        new Dictionary<string, string?>
+        {
+            ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("forecasting")).ConnectionString,
+            ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+        });
+
+    public async Task DisposeAsync() => await _service.DisposeAsync();
+
+    [Fact]
+    public async Task Services_get_bundles_and_other_subscribers_each_message_also_after_connecting_again()
+    {
+        await using var channel = await Broker.OpenChannelAsync(default);
+        await channel.QueueDeclareAsync("shop", durable: true, exclusive: false, autoDelete: false);
+        await channel.QueueBindAsync("shop", Exchange, string.Empty);
+
+        var sent = await PublishAsync("first", 250);
+        await AwaitOrdersAsync(250);
+        var bus = _service.Services.GetRequiredService<IBusControl>();
+        await bus.StopAsync();
+        await bus.StartAsync();
+        sent = [.. sent, .. await PublishAsync("second", 10)];
+        await AwaitOrdersAsync(260);
+        sent = [.. sent, .. await PublishAsync("few", 3)];
+        await AwaitOrdersAsync(263);
+
+        Assert.Equal([1, 1, 1, 10, 50, 100, 100], _deliveries.Sizes.Order());
+        var received = new List<Guid>();
+        while (await channel.BasicGetAsync("shop", autoAck: true) is { } delivery)
+        {
+            received.Add(JsonElement.Parse(delivery.Body.Span).GetProperty("messageId").GetGuid());
+        }
+
+        Assert.Equal(sent.Order(), received.Order());
+    }
+
+    [Fact]
+    public async Task A_message_that_fails_in_a_bundle_is_parked_alone_under_its_own_id()
+    {
+        await ExecuteAsync("alter table order_lines add constraint trial check (order_id <> 'order-7')");
+
+        var sent = await PublishAsync("order", 20);
+
+        using var ops = _service.CreateClient(Scopes.Ops);
+        var errors = await Eventually.ReadAsync(
+            () => ops.GetFromJsonAsync<JsonElement>("/v1/errors"),
+            page => page.GetProperty("items").GetArrayLength() > 0);
+        var parked = Assert.Single(errors.GetProperty("items").EnumerateArray());
+        Assert.Equal(sent[7], parked.GetProperty("messageId").GetGuid());
+        await AwaitOrdersAsync(19);
+
+        await ExecuteAsync("alter table order_lines drop constraint trial");
+        using var replay = await ops.PostAsync($"/v1/errors/{parked.GetProperty("id")}/replay", null);
+        await AwaitOrdersAsync(20);
+    }
+
+    [Fact]
+    public async Task Messages_in_bundles_count_as_waiting_and_any_other_routing_key_gets_through()
+    {
+        using var client = _service.CreateClient();
+        await using (var connection = await Database.OpenConnectionAsync())
+        {
+            await using var transaction = await connection.BeginTransactionAsync();
+            await connection.ExecuteAsync("lock order_lines in share mode");
+            await PublishAsync("order", 30);
+            await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 30);
+        }
+
+        await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 0);
+        await _service.Services.GetRequiredService<IBus>().Publish(
+            Order("own"), context => context.SetRoutingKey("orders.europe"));
+        await AwaitOrdersAsync(31);
+    }
+
+    private static async Task<int> ReadWaitingAsync(HttpClient client) =>
+        (await client.GetFromJsonAsync<JsonElement>("/health/ready")).GetProperty("checks").EnumerateArray()
+        .Single(check => check.GetProperty("name").GetString() == "queues")
+        .GetProperty("data").GetProperty(Queue).GetProperty("messages").GetInt32();
+
+    private static OrderPlaced Order(string orderId)
+    {
+        var money = new Money { Amount = 100, Currency = "GBP", BaseAmount = 100, BaseCurrency = "GBP" };
+        var at = new DateTimeOffset(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);
+        return new OrderPlaced
+        {
+            EventId = Guid.NewGuid(),
+            OrderId = orderId,
+            Lines = [new OrderLine { ProductId = "tea", Quantity = 1, UnitPrice = money }],
+            Total = money,
+            Source = new Source(),
+            PlacedAt = at,
+            ReceivedAt = at,
+            PartitionKey = orderId,
+        };
+    }
+
+    private async Task<Guid[]> PublishAsync(string name, int count)
+    {
+        OutboxMessage[] messages =
+        [
+            .. Enumerable.Range(0, count).Select(number => Order($"{name}-{number}"))
+                .Select(order => new OutboxMessage(order.EventId, order)),
+        ];
+        await using var connection = await Database.OpenConnectionAsync();
+        await _service.Services.GetRequiredService<Outbox>().AddAsync(connection, messages, default);
+        return [.. messages.Select(message => message.MessageId)];
+    }
+
+    private async Task ExecuteAsync(string sql)
+    {
+        await using var command = Database.CreateCommand(sql);
+        await command.ExecuteNonQueryAsync();
+    }
+
+    private async Task AwaitOrdersAsync(long count) => await Eventually.ReadAsync(
+        async () =>
+        {
+            await using var command = Database.CreateCommand("select count(*) from order_lines");
+            return (long)(await command.ExecuteScalarAsync())!;
+        },
+        orders => orders == count);
+
+    // How many orders each delivery held.
+    private sealed class Deliveries : IConsumeObserver
+    {
+        public ConcurrentQueue<int> Sizes { get; } = [];
+
+        public Task PreConsume<T>(ConsumeContext<T> context)
+            where T : class
+        {
+            Sizes.Enqueue(context.Message is Bundle<OrderPlaced> bundle ? bundle.Items.Count : 1);
+            return Task.CompletedTask;
+        }
+
+        public Task PostConsume<T>(ConsumeContext<T> context)
+            where T : class => Task.CompletedTask;
+
+        public Task ConsumeFault<T>(ConsumeContext<T> context, Exception exception)
+            where T : class => Task.CompletedTask;
+    }
+}
