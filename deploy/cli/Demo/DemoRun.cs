@@ -16,25 +16,17 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     [
         new("popularity"), new("item-knn"), new("als"), new("blend"), new("segments"),
         new("purchases", MustSucceed: false),
-
-        // Half a year of a small shop has few frauds, and half of its disputes take longer than a month: longer parts,
-        // fewer frauds in each, and small trees.
-        new(
-            FraudModel,
-            new
-            {
-                testDays = 30,
-                calibrationDays = 30,
-                labelMaturityDays = 40,
-                minimumFrauds = 10,
-                trees = 60,
-                depth = 3,
-                learningRate = 0.05,
-            },
-            MustSucceed: false),
+        new(FraudModel, FraudOptions, MustSucceed: false),
     ];
 
     private readonly InstanceDirectory _instance = new(Repository.MainInstance);
+
+    /// <summary>
+    /// Half a year of a small shop has few frauds, and half of its disputes take longer than a month: fewer frauds in
+    /// each part, and small trees. The trainer finds how long the parts must be.
+    /// </summary>
+    public static object FraudOptions =>
+        new { labelMaturityDays = 40, minimumFrauds = 10, trees = 60, depth = 3, learningRate = 0.05 };
 
     public async Task<DemoSummary> RunAsync(CancellationToken cancellation)
     {

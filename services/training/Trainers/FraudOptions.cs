@@ -5,13 +5,19 @@ namespace Ecom.Training.Trainers;
 /// <summary>What the options of fraud trainers share.</summary>
 internal abstract record FraudOptions : TrainerOptions
 {
-    /// <summary>Days that are held out to measure on: the newest ones whose labels have matured. Default 14.</summary>
-    [Range(1, 365)]
-    public int TestDays { get; init; } = 14;
+    /// <summary>
+    /// Days that are held out to measure on: the newest ones whose labels have matured. Null for 14, or as many more as
+    /// it takes to have <see cref="MinimumFrauds"/>. Default null.
+    /// </summary>
+    [Range(1, FraudSpan.MostDays)]
+    public int? TestDays { get; init; }
 
-    /// <summary>Days of known payments that the calibration is fitted on. Default 14.</summary>
-    [Range(1, 365)]
-    public int CalibrationDays { get; init; } = 14;
+    /// <summary>
+    /// Days of known payments that the calibration is fitted on. Null for 14, or as many more as it takes to have
+    /// <see cref="MinimumFrauds"/>. Default null.
+    /// </summary>
+    [Range(1, FraudSpan.MostDays)]
+    public int? CalibrationDays { get; init; }
 
     /// <summary>
     /// Days after which a payment without a label counts as genuine; null for what the fraud service says. Default
@@ -23,6 +29,16 @@ internal abstract record FraudOptions : TrainerOptions
     /// <summary>With fewer frauds to fit, to calibrate or to measure on a run fails. Default 20.</summary>
     [Range(1, 100_000)]
     public int MinimumFrauds { get; init; } = 20;
+
+    // Stored versions may state the default days: wherever those were enough, null gives the same model.
+    private (int, int, int?, int) Recipe =>
+        (TestDays ?? FraudSpan.DefaultDays, CalibrationDays ?? FraudSpan.DefaultDays, LabelMaturityDays, MinimumFrauds);
+
+    /// <summary>Whether both are the same recipe.</summary>
+    public virtual bool Equals(FraudOptions? other) =>
+        other is not null && base.Equals(other) && Recipe == other.Recipe;
+
+    public override int GetHashCode() => HashCode.Combine(base.GetHashCode(), Recipe);
 }
 
 internal sealed record FraudTreesOptions : FraudOptions

@@ -47,25 +47,29 @@ internal sealed record FraudRun
     public FraudRecipe Complete(FraudRecipe recipe, FraudOptions options) => recipe with
     {
         LabelMaturity = Maturity,
-        CalibrationDays = options.CalibrationDays,
         LeastFrauds = Options.MinimumFrauds,
         Seed = options.Seed,
         Threads = Task.Threads,
     };
 
-    public FraudModel Fit(FraudRecipe recipe, string name, FraudTable table, long asOfMs, double share)
+    public FraudModel Fit(
+        FraudRecipe recipe, FraudOptions options, string name, FraudTable table, long asOfMs, double share)
     {
+        var days = options.CalibrationDays
+            ?? FraudSpan.DaysFor(table, asOfMs - (long)Maturity.TotalMilliseconds, asOfMs, recipe.LeastFrauds)
+            ?? FraudSpan.DefaultDays;
         try
         {
-            return recipe.Fit(
+            return (recipe with { CalibrationDays = days }).Fit(
                 table, asOfMs, stage => Progress.Report(share, $"{stage} ({name})"), Cancellation);
         }
         catch (FraudDataException few)
         {
+            var longer = options.CalibrationDays is null ? "" : " leave calibrationDays out or set it higher,";
             throw new TrainingException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"Too little was known for {name} on {DateTimeOffset.FromUnixTimeMilliseconds(asOfMs):yyyy-MM-dd}: "
-                    + $"{few.Message} Import a longer history or wait for disputes, set calibrationDays higher or "
+                    + $"{few.Message} Import a longer history or wait for disputes,{longer} or set "
                     + $"minimumFrauds lower."));
         }
     }

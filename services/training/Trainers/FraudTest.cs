@@ -22,33 +22,39 @@ internal sealed class FraudTest
     /// <exception cref="TrainingException">Too few frauds are known in it.</exception>
     public FraudTest(PaymentHistory history, TimeSpan maturity, FraudOptions options)
     {
-        const long Day = 86_400_000;
         _all = history.All;
         var endMs = history.NowMs - (long)maturity.TotalMilliseconds;
-        CutMs = endMs - (options.TestDays * Day);
+        var days = options.TestDays ?? DaysFor(history, endMs, maturity, options.MinimumFrauds);
+        CutMs = endMs - (days * FraudSpan.Day);
         var (first, end) = (_all.FirstAt(CutMs), _all.FirstAt(endMs));
         _rows = first..end;
         var labels = _all.LabelsAt(_rows, history.NowMs);
         var frauds = labels.Count(label => label);
         if (frauds < options.MinimumFrauds || frauds == labels.Length)
         {
+            var advice = options.TestDays is null
+                ? "More days would leave too few to learn from. Import disputes or wait for them, or set"
+                : "Import disputes or wait for them, leave testDays out or set it higher, or set";
             throw new TrainingException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{frauds} frauds are known among the {labels.Length} payments from {Cut:yyyy-MM-dd} on, "
-                    + $"{options.TestDays} days, that a model would be measured on (younger than "
+                    + $"{days} days, that a model would be measured on (younger than "
                     + $"{maturity.TotalDays:0.#} days they may still be disputed); at least {options.MinimumFrauds} "
                     + $"are needed, and a genuine payment. Of all {_all.Count} payments "
-                    + $"{_all.FraudKnownMs.Count(known => known != FraudTable.Never)} are known as fraud. Import "
-                    + $"disputes or wait for them, set testDays higher or minimumFrauds lower."));
+                    + $"{_all.FraudKnownMs.Count(known => known != FraudTable.Never)} are known as fraud. "
+                    + $"{advice} minimumFrauds lower."));
         }
 
         Known = history.KnownAt(CutMs);
         Judge = new FraudJudge(
-            Array.ConvertAll(_all.AtMs[_rows], at => (int)(at / Day)),
+            Array.ConvertAll(_all.AtMs[_rows], at => (int)(at / FraudSpan.Day)),
             [.. history.Cards.Take(_rows)],
             labels);
         RuleScores = [.. history.RuleScores.Take(_rows)];
-        Counts = new Dictionary<string, double> { ["payments"] = labels.Length, ["frauds"] = frauds };
+        Counts = new Dictionary<string, double>
+        {
+            ["payments"] = labels.Length, ["frauds"] = frauds, ["testDays"] = days,
+        };
     }
 
     /// <summary>Where it begins, milliseconds since 1970.</summary>
@@ -80,5 +86,19 @@ internal sealed class FraudTest
         }
 
         return scores;
+    }
+
+    // More days than the default only if, when they began, enough frauds were known to fit and to calibrate on.
+    private static int DaysFor(PaymentHistory history, long endMs, TimeSpan maturity, int frauds)
+    {
+        if (FraudSpan.DaysFor(history.All, endMs, history.NowMs, frauds) is not ({ } days and > FraudSpan.DefaultDays))
+        {
+            return FraudSpan.DefaultDays;
+        }
+
+        var cutMs = endMs - (days * FraudSpan.Day);
+        var known = history.KnownAt(cutMs);
+        var left = known.LabelsAt(..known.FirstAt(cutMs - (long)maturity.TotalMilliseconds), cutMs);
+        return left.AsSpan().Count(true) >= 2 * frauds ? days : FraudSpan.DefaultDays;
     }
 }

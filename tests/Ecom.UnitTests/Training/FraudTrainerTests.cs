@@ -24,7 +24,7 @@ public sealed class FraudTrainerTests
         Assert.True(result.Metrics["ap"] > 1.5 * result.Baselines["fraud-logistic"]["ap"]);
         Assert.Equal(2, result.Baselines.Count);
         Assert.Equal(
-            ["ap", "auc", "brier", "cp@100", "ece", "frauds", "logLoss", "payments", "top2%error"],
+            ["ap", "auc", "brier", "cp@100", "ece", "frauds", "logLoss", "payments", "testDays", "top2%error"],
             result.Metrics.Keys.Order(StringComparer.Ordinal));
         Assert.Equal(14 * 40, result.Metrics["payments"], 1.0);
         Assert.Equal(_cut, result.DataSet.Cut!.Value, TimeSpan.FromHours(1));

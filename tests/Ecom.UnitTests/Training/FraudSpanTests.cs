@@ -1,0 +1,81 @@
+using System.Text.Json.Nodes;
+using Ecom.Cli.Demo;
+using Ecom.Simulator;
+using Ecom.Training.Data;
+using Ecom.Training.Runs;
+using Ecom.Training.Trainers;
+
+namespace Ecom.UnitTests.Training;
+
+/// <summary>Small shops have few frauds in any two weeks.</summary>
+public sealed class FraudSpanTests
+{
+    [Fact]
+    public async Task Spans_that_are_not_given_grow_until_they_have_enough_frauds()
+    {
+        var (result, _) = await TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { trees = 5 });
+
+        Assert.Equal((20, 20), (result.Metrics["frauds"], result.Metrics.GetValueOrDefault("testDays")));
+        Assert.Equal(PlantedFraud.DayAt(70), result.DataSet.Cut!.Value, TimeSpan.FromHours(3));
+    }
+
+    [Theory]
+    [InlineData("testDays", 14, "14 frauds are known among the 140 payments")]
+    [InlineData("calibrationDays", 14, "14 frauds among the 140 payments of the last 14 days known")]
+    // 31 days to measure on would leave 49 frauds to fit and to calibrate on.
+    [InlineData("minimumFrauds", 31, "More days would leave too few to learn from")]
+    public async Task A_span_stays_if_it_is_given_or_too_little_would_be_left(string option, int value, string said)
+    {
+        var error = await Assert.ThrowsAsync<TrainingException>(() => TrainingOf.RunAsync(
+            "fraud-trees", OneFraudPerDay(), new Dictionary<string, int> { [option] = value }));
+
+        Assert.Contains(said, error.Message, StringComparison.Ordinal);
+    }
+
+    // The gate lets the champion's own recipe pass on newer data.
+    [Fact]
+    public void The_defaults_that_the_first_release_stored_are_still_the_default_recipe()
+    {
+        var trainer = TrainerCatalogue.Find("fraud-trees")!;
+        var defaults = trainer.ReadOptions(null);
+
+        Assert.Equal(defaults, trainer.ReadOptions(TrainingOf.Json(new { testDays = 14, calibrationDays = 14 })));
+        Assert.NotEqual(defaults, trainer.ReadOptions(TrainingOf.Json(new { testDays = 15 })));
+        Assert.NotEqual(defaults, trainer.ReadOptions(TrainingOf.Json(new { seed = 2 })));
+    }
+
+    [Fact]
+    public async Task The_demo_gets_a_model_on_a_day_with_few_recent_frauds()
+    {
+        var shop = DemoShop(new DateTimeOffset(2026, 12, 26, 0, 0, 0, TimeSpan.Zero));
+
+        var (result, _) = await TrainingOf.RunAsync("fraud-trees", shop, DemoRun.FraudOptions);
+
+        Assert.InRange(result.Metrics["frauds"], 10, 20);
+    }
+
+    // Only times and labels are the simulator's.
+    private static DataSource DemoShop(DateTimeOffset end)
+    {
+        var random = new Random(1);
+        var payments = new Dictionary<string, JsonObject>();
+        foreach (var item in ShopSimulator.Generate(new ShopOptions(), end).Events
+            .Where(item => item.Name is "Payment Attempted" or "Payment Disputed"))
+        {
+            var id = item.Parse().GetProperty("properties").GetProperty("payment_id").GetString()!;
+            payments[id] = payments.TryGetValue(id, out var disputed)
+                ? PlantedFraud.Labelled(disputed, item.At, fraud: true)
+                : PlantedFraud.Payment(item.At, random.NextDouble(), random.NextDouble(), payments.Count);
+        }
+
+        return PlantedFraud.Source(payments.Values);
+    }
+
+    // 100 days of ten payments; the one at noon is fraud, and known as such an hour later.
+    private static DataSource OneFraudPerDay() => PlantedFraud.Source(Enumerable.Range(0, 1_000).Select(at =>
+    {
+        var (time, isFraud) = (PlantedFraud.DayAt(at / 10.0), at % 10 == 5);
+        var payment = PlantedFraud.Payment(time, isFraud ? 0.9 : at % 7 / 10.0, at % 3 / 3.0, at);
+        return isFraud ? PlantedFraud.Labelled(payment, time.AddHours(1), fraud: true) : payment;
+    }));
+}
