@@ -24,9 +24,9 @@ internal static class HistoryDisplay
             yield return "  " + PeriodLine(history, report, first, last);
         }
 
-        if (figures.Orders > 0 || report.Refunds > 0)
+        foreach (var line in MoneyLines(history, report, shop))
         {
-            yield return "  " + SalesLine(history, report, shop);
+            yield return "  " + line;
         }
 
         if (history.Catalogue.Listed is { Products: > 0 } listed)
@@ -68,6 +68,21 @@ internal static class HistoryDisplay
             $"{days}, {shift}",
             report.Customers > 0 ? Count(report.Customers, "customer") : null,
             history.People.AreHashed ? "known by e-mail, of which a hash is kept" : null);
+    }
+
+    private static IEnumerable<string> MoneyLines(History history, ImportReport report, ShopSettings shop)
+    {
+        if (history.Figures.Orders > 0 || report.Refunds > 0)
+        {
+            yield return SalesLine(history, report, shop);
+        }
+
+        if (report.AssumedDiscounts > 0)
+        {
+            yield return $"discounts of {Count(report.AssumedDiscounts, "order")} were taken off the prices. If those "
+                + $"are reduced already: --dry-run --save-map FILE, delete \"{Targets.Discount}\" and "
+                + $"\"{Targets.DiscountPercent}\" there, then import with --map FILE";
+        }
     }
 
     private static string SalesLine(History history, ImportReport report, ShopSettings shop) => Joined(

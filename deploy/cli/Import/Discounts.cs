@@ -8,20 +8,23 @@ internal static class Discounts
     private const decimal Whole = 100;
     private const decimal Cent = 0.01m;
 
-    /// <summary>What a line cost after its own discount.</summary>
+    /// <summary>The total of a line if it is below pieces × price: then it has the discount taken off.</summary>
+    public static decimal? LowerTotal(Record row, decimal amount) =>
+        row.Number(Targets.LinePrice, new Faults()) is { } total && Math.Abs(total) < amount && total != 0
+            ? Math.Abs(total) : null;
+
+    /// <summary>The discount of a line in percent; 0 if it states none.</summary>
+    public static decimal ShareOf(Record row, Faults faults) =>
+        PercentOf(row, "lineDiscount") ?? PercentOf(row, Targets.Discount)
+            ?? Math.Abs(row.Number(Targets.DiscountPercent, faults) ?? 0);
+
+    /// <summary>What a line cost after the discount that its columns state.</summary>
     /// <param name="row">The line.</param>
     /// <param name="amount">What it cost before.</param>
     /// <param name="faults">Takes what cannot be read.</param>
     public static decimal TakeOffLine(Record row, decimal amount, Faults faults)
     {
-        if (row.Number(Targets.LinePrice, new Faults()) is { } total && Math.Abs(total) < amount && total != 0)
-        {
-            // Of pieces × price and a lower total, the total has the discount taken off.
-            return Math.Abs(total);
-        }
-
-        var share = PercentOf(row, "lineDiscount") ?? PercentOf(row, Targets.Discount)
-            ?? Math.Abs(row.Number(Targets.DiscountPercent, faults) ?? 0);
+        var share = ShareOf(row, faults);
         var discount = PercentOf(row, "lineDiscount") is null ? Math.Abs(row.Number("lineDiscount", faults) ?? 0) : 0;
         return Math.Max(0, (amount * (1 - (Math.Min(share, Whole) / Whole))) - discount);
     }
@@ -43,7 +46,7 @@ internal static class Discounts
             return rows.First("coupon") is not null && paid > 0 && paid < goods ? goods - paid : null;
         }
 
-        if (lines.Count > 0 && paid == goods)
+        if (lines.Count > 0 && (paid == goods || lines[0].IsReduced))
         {
             // The lines are stated as they were paid.
             return 0;

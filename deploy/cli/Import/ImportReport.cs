@@ -53,6 +53,9 @@ internal sealed record ImportReport
     /// <summary>What their goods cost after discounts, without shipping.</summary>
     public decimal Revenue { get; init; }
 
+    /// <summary>Orders whose discount was taken off prices that may be reduced already.</summary>
+    public int AssumedDiscounts { get; init; }
+
     public int Refunds { get; init; }
 
     /// <summary>What was paid back.</summary>
@@ -127,6 +130,7 @@ internal sealed record ImportReport
             Currency = currencies.Length > 0 ? currencies[0].Key : shopCurrency,
             Sales = main.Sales,
             Revenue = decimal.Round(main.Revenue, 4),
+            AssumedDiscounts = figures.AssumedDiscounts,
             Refunds = main.Refunds,
             Refunded = decimal.Round(main.Refunded, 4),
             OtherCurrencies = currencies.Length > 1 ? currencies[1..].ToDictionary() : null,

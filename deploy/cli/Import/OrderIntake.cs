@@ -62,6 +62,7 @@ internal sealed class OrderIntake(
         }
 
         figures.Add(order, lines);
+        figures.AssumedDiscounts += ReducedPrices.IsAssumed(rows, order) ? 1 : 0;
         catalogue.Sell(order);
         people.Facts.Learn(order.Actor.Customer, rows, order.PlacedAt);
         foreach (var item in new OrderEvents(json).Of(order, rows))

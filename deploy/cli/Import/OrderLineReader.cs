@@ -19,7 +19,7 @@ internal sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> price
             lines = [.. lines.Select(line => line with { Quantity = -line.Quantity, Amount = Math.Abs(line.Amount) })];
         }
 
-        return [.. lines.Where(line => !IsRepeatedVariant(line, lines))];
+        return ReducedPrices.Settle(rows, [.. lines.Where(line => !IsRepeatedVariant(line, lines))]);
     }
 
     // Above the lines of an order some programs put a row with its buyer, and the pieces or the price of all lines.
@@ -71,7 +71,8 @@ internal sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> price
         }
 
         var price = quantity < 0 ? Math.Abs(amount ?? 0) : amount ?? 0;
-        var paid = price > 0 ? Discounts.TakeOffLine(row, price, faults) : price;
+        var total = Discounts.LowerTotal(row, price);
+        var paid = total ?? (price > 0 ? Discounts.TakeOffLine(row, price, faults) : price);
         return new ShopLine
         {
             Row = row,
@@ -79,7 +80,8 @@ internal sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> price
             Quantity = quantity,
             Amount = paid,
             TakenOff = row[Targets.LinePrice] is null ? 0 : price - paid,
-            ListPrice = row.Number("listPrice", faults),
+            ByColumns = total is null ? price - paid : 0,
+            ListPrice = row.Number("listPrice", row.Table.Mapping.IsCommon ? new Faults() : faults),
             Cost = row.Number("cost", faults),
         };
     }

@@ -105,6 +105,12 @@ internal sealed record ShopLine
     /// <summary>Discount that its total has taken off already.</summary>
     public decimal TakenOff { get; init; }
 
+    /// <summary>What columns of discounts have taken off its stated price.</summary>
+    public decimal ByColumns { get; init; }
+
+    /// <summary>Whether its stated price is the one after all discounts.</summary>
+    public bool IsReduced { get; init; }
+
     public decimal? ListPrice { get; init; }
 
     public decimal? Cost { get; init; }
