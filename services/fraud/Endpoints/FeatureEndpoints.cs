@@ -21,6 +21,9 @@ internal static class FeatureEndpoints
                 + "addresses are named by their hash.")
             .RequireScope(Scopes.Fraud);
 
+    internal static string Unknown(string entity, IEnumerable<string> known) =>
+        $"'{entity}' is unknown. Use one of: {string.Join(", ", known)}.";
+
     private static async Task<Results<Ok<RememberedFeatures>, ValidationProblem>> GetFeatures(
         string entity,
         string id,
@@ -33,7 +36,7 @@ internal static class FeatureEndpoints
             .ToDictionary(NameOf, StringComparer.OrdinalIgnoreCase);
         if (!kinds.TryGetValue(entity, out var kind))
         {
-            return Problem("entity", $"'{entity}' is unknown. Use one of: {string.Join(", ", kinds.Keys)} are.");
+            return Problem("entity", Unknown(entity, kinds.Keys));
         }
 
         if (id.Length > LongestId)
