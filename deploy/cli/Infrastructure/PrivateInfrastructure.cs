@@ -53,6 +53,12 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
 
         async Task StartAsync(string server)
         {
+            // Tests keep their data in memory, and lose nothing with it.
+            if (!forTests && ServerAccount.WarningOf(instance, server) is { } warning)
+            {
+                report(warning);
+            }
+
             await (server switch
             {
                 PostgresServer.Name => _postgres.StartAsync(cancellation),

@@ -60,6 +60,14 @@ internal sealed class ServerAccount(string name)
         return folder;
     }
 
+    /// <summary>What the user must know if the folder of an earlier start is gone; null if it is not.</summary>
+    public static string? WarningOf(InstanceDirectory instance, string server) =>
+        new DirectoryInfo(Path.Combine(instance.Root, server)).LinkTarget is { } target
+            && Path.GetFullPath(target, instance.Root) is var folder && !Directory.Exists(folder)
+                ? $"WARNING: {server} starts without its data: {folder} is missing and is made again, empty. If its "
+                    + "disk is not mounted, run ./ecom down, mount it, and run ./ecom up."
+                : null;
+
     public static void Purge(InstanceDirectory instance, string server)
     {
         var folder = new DirectoryInfo(Path.Combine(instance.Root, server));
@@ -71,7 +79,8 @@ internal sealed class ServerAccount(string name)
                 : Below(Reachable, instance, server);
         if (folder.LinkTarget is not null)
         {
-            folder.Delete();
+            // As a file, a link is deleted even if it leads nowhere.
+            File.Delete(folder.FullName);
         }
 
         foreach (var path in new[] { folder.FullName, elsewhere }.Where(Directory.Exists))
