@@ -6,18 +6,18 @@ namespace Ecom.Training.Trainers;
 internal abstract record FraudOptions : TrainerOptions
 {
     /// <summary>
-    /// Days that are held out to measure on: the newest ones whose labels have matured. Null for 14, or as many more as
-    /// it takes to have <see cref="MinimumFrauds"/>. Default null.
+    /// Days that are held out to measure on: the newest ones whose labels have matured. More are taken if they hold too
+    /// few frauds. Default 14.
     /// </summary>
-    [Range(1, FraudSpan.MostDays)]
-    public int? TestDays { get; init; }
+    [Range(1, 365)]
+    public int TestDays { get; init; } = 14;
 
     /// <summary>
-    /// Days of known payments that the calibration is fitted on. Null for 14, or as many more as it takes to have
-    /// <see cref="MinimumFrauds"/>. Default null.
+    /// Days of known payments that the calibration is fitted on. More are taken if they hold too few frauds.
+    /// Default 14.
     /// </summary>
-    [Range(1, FraudSpan.MostDays)]
-    public int? CalibrationDays { get; init; }
+    [Range(1, 365)]
+    public int CalibrationDays { get; init; } = 14;
 
     /// <summary>
     /// Days after which a payment without a label counts as genuine; null for what the fraud service says. Default
@@ -29,16 +29,6 @@ internal abstract record FraudOptions : TrainerOptions
     /// <summary>With fewer frauds to fit, to calibrate or to measure on a run fails. Default 20.</summary>
     [Range(1, 100_000)]
     public int MinimumFrauds { get; init; } = 20;
-
-    // Stored versions may state the default days: wherever those were enough, null gives the same model.
-    private (int, int, int?, int) Recipe =>
-        (TestDays ?? FraudSpan.DefaultDays, CalibrationDays ?? FraudSpan.DefaultDays, LabelMaturityDays, MinimumFrauds);
-
-    /// <summary>Whether both are the same recipe.</summary>
-    public virtual bool Equals(FraudOptions? other) =>
-        other is not null && base.Equals(other) && Recipe == other.Recipe;
-
-    public override int GetHashCode() => HashCode.Combine(base.GetHashCode(), Recipe);
 }
 
 internal sealed record FraudTreesOptions : FraudOptions

@@ -47,17 +47,16 @@ internal sealed record FraudRun
     public FraudRecipe Complete(FraudRecipe recipe, FraudOptions options) => recipe with
     {
         LabelMaturity = Maturity,
+        CalibrationDays = options.CalibrationDays,
         LeastFrauds = Options.MinimumFrauds,
         Seed = options.Seed,
         Threads = Task.Threads,
     };
 
-    public FraudModel Fit(
-        FraudRecipe recipe, FraudOptions options, string name, FraudTable table, long asOfMs, double share)
+    public FraudModel Fit(FraudRecipe recipe, string name, FraudTable table, long asOfMs, double share)
     {
-        var days = options.CalibrationDays
-            ?? FraudSpan.DaysFor(table, asOfMs - (long)Maturity.TotalMilliseconds, asOfMs, recipe.LeastFrauds)
-            ?? FraudSpan.DefaultDays;
+        var days = FraudSpan.DaysFor(
+            table, asOfMs - (long)Maturity.TotalMilliseconds, asOfMs, recipe.CalibrationDays, recipe.LeastFrauds);
         try
         {
             return (recipe with { CalibrationDays = days }).Fit(
@@ -65,12 +64,10 @@ internal sealed record FraudRun
         }
         catch (FraudDataException few)
         {
-            var longer = options.CalibrationDays is null ? "" : " leave calibrationDays out or set it higher,";
             throw new TrainingException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"Too little was known for {name} on {DateTimeOffset.FromUnixTimeMilliseconds(asOfMs):yyyy-MM-dd}: "
-                    + $"{few.Message} Import a longer history or wait for disputes,{longer} or set "
-                    + $"minimumFrauds lower."));
+                    + $"{few.Message} Import a longer history or wait for disputes, or set minimumFrauds lower."));
         }
     }
 }

@@ -6,18 +6,18 @@ namespace Ecom.Training.Trainers;
 internal static class FraudSpan
 {
     public const long Day = 86_400_000;
-    public const int DefaultDays = 14;
-    public const int MostDays = 365;
+    private const int MostDays = 365;
 
-    /// <summary>The fewest days before an instant, at least the default, with enough frauds; else null.</summary>
+    /// <summary>The fewest days before an instant, with enough frauds; the least if no span has them.</summary>
     /// <param name="table">Payments.</param>
     /// <param name="endMs">Where the days end.</param>
     /// <param name="knownMs">Labels that arrived later have no part.</param>
+    /// <param name="least">Days that are taken in any case.</param>
     /// <param name="frauds">How many are enough.</param>
-    public static int? DaysFor(FraudTable table, long endMs, long knownMs, int frauds)
+    public static int DaysFor(FraudTable table, long endMs, long knownMs, int least, int frauds)
     {
         var labels = table.LabelsAt(..table.FirstAt(endMs), knownMs);
-        for (var days = DefaultDays; days <= MostDays; days++)
+        for (var days = least; days <= MostDays; days++)
         {
             if (labels.AsSpan(table.FirstAt(endMs - (days * Day))).Count(true) >= frauds)
             {
@@ -25,6 +25,6 @@ internal static class FraudSpan
             }
         }
 
-        return null;
+        return least;
     }
 }

@@ -24,7 +24,7 @@ internal sealed class FraudTest
     {
         _all = history.All;
         var endMs = history.NowMs - (long)maturity.TotalMilliseconds;
-        var days = options.TestDays ?? DaysFor(history, endMs, maturity, options.MinimumFrauds);
+        var days = DaysFor(history, endMs, maturity, options);
         CutMs = endMs - (days * FraudSpan.Day);
         var (first, end) = (_all.FirstAt(CutMs), _all.FirstAt(endMs));
         _rows = first..end;
@@ -32,17 +32,15 @@ internal sealed class FraudTest
         var frauds = labels.Count(label => label);
         if (frauds < options.MinimumFrauds || frauds == labels.Length)
         {
-            var advice = options.TestDays is null
-                ? "More days would leave too few to learn from. Import disputes or wait for them, or set"
-                : "Import disputes or wait for them, leave testDays out or set it higher, or set";
             throw new TrainingException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{frauds} frauds are known among the {labels.Length} payments from {Cut:yyyy-MM-dd} on, "
                     + $"{days} days, that a model would be measured on (younger than "
                     + $"{maturity.TotalDays:0.#} days they may still be disputed); at least {options.MinimumFrauds} "
                     + $"are needed, and a genuine payment. Of all {_all.Count} payments "
-                    + $"{_all.FraudKnownMs.Count(known => known != FraudTable.Never)} are known as fraud. "
-                    + $"{advice} minimumFrauds lower."));
+                    + $"{_all.FraudKnownMs.Count(known => known != FraudTable.Never)} are known as fraud: more days "
+                    + $"would leave too few to learn from. Import disputes or wait for them, or set minimumFrauds "
+                    + $"lower."));
         }
 
         Known = history.KnownAt(CutMs);
@@ -88,17 +86,18 @@ internal sealed class FraudTest
         return scores;
     }
 
-    // More days than the default only if, when they began, enough frauds were known to fit and to calibrate on.
-    private static int DaysFor(PaymentHistory history, long endMs, TimeSpan maturity, int frauds)
+    // More days than were asked for only if, when they began, enough frauds were known to fit and to calibrate on.
+    private static int DaysFor(PaymentHistory history, long endMs, TimeSpan maturity, FraudOptions options)
     {
-        if (FraudSpan.DaysFor(history.All, endMs, history.NowMs, frauds) is not ({ } days and > FraudSpan.DefaultDays))
+        var days = FraudSpan.DaysFor(history.All, endMs, history.NowMs, options.TestDays, options.MinimumFrauds);
+        if (days == options.TestDays)
         {
-            return FraudSpan.DefaultDays;
+            return days;
         }
 
         var cutMs = endMs - (days * FraudSpan.Day);
         var known = history.KnownAt(cutMs);
         var left = known.LabelsAt(..known.FirstAt(cutMs - (long)maturity.TotalMilliseconds), cutMs);
-        return left.AsSpan().Count(true) >= 2 * frauds ? days : FraudSpan.DefaultDays;
+        return left.AsSpan().Count(true) >= 2 * options.MinimumFrauds ? days : options.TestDays;
     }
 }

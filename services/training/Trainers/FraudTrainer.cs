@@ -53,7 +53,7 @@ internal abstract class FraudTrainer : Trainer
 
         progress.Report(0.8, $"fitting {Name} on what is known of {history.All.Count} payments");
         var recipeNow = run.Complete(RecipeOf(options), options) with { Unlabelled = history.Unlabelled };
-        var final = run.Fit(recipeNow, options, Name, history.All, history.NowMs, 0.8);
+        var final = run.Fit(recipeNow, Name, history.All, history.NowMs, 0.8);
         progress.Report(0.95, "writing the artefact");
         final.Write(artefact);
         return new TrainingResult
@@ -122,7 +122,7 @@ internal abstract class FraudTrainer : Trainer
         run.Progress.Report(share, string.Create(
             CultureInfo.InvariantCulture, $"fitting {trainer.Name} as of {test.Cut:yyyy-MM-dd}"));
         var recipe = run.Complete(trainer.RecipeOf(options), options);
-        var model = run.Fit(recipe, options, trainer.Name, test.Known, test.CutMs, share);
+        var model = run.Fit(recipe, trainer.Name, test.Known, test.CutMs, share);
         var scores = test.Score(model);
         var metrics = test.Judge.Probabilities(scores);
         foreach (var (name, count) in test.Counts)

@@ -3,7 +3,6 @@ using Ecom.Cli.Demo;
 using Ecom.Simulator;
 using Ecom.Training.Data;
 using Ecom.Training.Runs;
-using Ecom.Training.Trainers;
 
 namespace Ecom.UnitTests.Training;
 
@@ -11,7 +10,7 @@ namespace Ecom.UnitTests.Training;
 public sealed class FraudSpanTests
 {
     [Fact]
-    public async Task Spans_that_are_not_given_grow_until_they_have_enough_frauds()
+    public async Task Spans_grow_until_they_have_enough_frauds()
     {
         var (result, _) = await TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { trees = 5 });
 
@@ -19,29 +18,23 @@ public sealed class FraudSpanTests
         Assert.Equal(PlantedFraud.DayAt(70), result.DataSet.Cut!.Value, TimeSpan.FromHours(3));
     }
 
-    [Theory]
-    [InlineData("testDays", 14, "14 frauds are known among the 140 payments")]
-    [InlineData("calibrationDays", 14, "14 frauds among the 140 payments of the last 14 days known")]
-    // 31 days to measure on would leave 49 frauds to fit and to calibrate on.
-    [InlineData("minimumFrauds", 31, "More days would leave too few to learn from")]
-    public async Task A_span_stays_if_it_is_given_or_too_little_would_be_left(string option, int value, string said)
+    [Fact]
+    public async Task A_span_with_enough_frauds_stays_as_it_is_given()
     {
-        var error = await Assert.ThrowsAsync<TrainingException>(() => TrainingOf.RunAsync(
-            "fraud-trees", OneFraudPerDay(), new Dictionary<string, int> { [option] = value }));
+        var (result, _) = await TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { trees = 5, testDays = 25 });
 
-        Assert.Contains(said, error.Message, StringComparison.Ordinal);
+        Assert.Equal((25, 25), (result.Metrics["frauds"], result.Metrics["testDays"]));
     }
 
-    // The gate lets the champion's own recipe pass on newer data.
+    // 31 days to measure on would leave 49 frauds to fit and to calibrate on.
     [Fact]
-    public void The_defaults_that_the_first_release_stored_are_still_the_default_recipe()
+    public async Task A_span_stays_if_too_little_would_be_left()
     {
-        var trainer = TrainerCatalogue.Find("fraud-trees")!;
-        var defaults = trainer.ReadOptions(null);
+        var error = await Assert.ThrowsAsync<TrainingException>(
+            () => TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds = 31 }));
 
-        Assert.Equal(defaults, trainer.ReadOptions(TrainingOf.Json(new { testDays = 14, calibrationDays = 14 })));
-        Assert.NotEqual(defaults, trainer.ReadOptions(TrainingOf.Json(new { testDays = 15 })));
-        Assert.NotEqual(defaults, trainer.ReadOptions(TrainingOf.Json(new { seed = 2 })));
+        Assert.Contains("14 frauds are known among the 140 payments", error.Message, StringComparison.Ordinal);
+        Assert.Contains("more days would leave too few to learn from", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
