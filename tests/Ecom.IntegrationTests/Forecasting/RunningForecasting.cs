@@ -20,11 +20,13 @@ internal sealed class RunningForecasting : IAsyncDisposable
     public static readonly DateTimeOffset LastDay = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
     private readonly Dictionary<string, string?> _configuration;
+    private readonly LentVirtualHost _broker;
     private ServiceHost? _service;
     private int _versions;
     private bool _hasNewSales;
 
-    private RunningForecasting(Dictionary<string, string?> configuration) => _configuration = configuration;
+    private RunningForecasting(Dictionary<string, string?> configuration, LentVirtualHost broker) =>
+        (_configuration, _broker) = (configuration, broker);
 
     public SetClock Clock { get; } = new(LastDay.AddHours(20));
 
@@ -40,12 +42,14 @@ internal sealed class RunningForecasting : IAsyncDisposable
             ? await backends.CreateDatabaseAsync("forecasting")
             : await backends.CreateEmptyDatabaseAsync("forecasting");
         await (store?.Invoke(database.ConnectionString) ?? Task.CompletedTask);
-        var shop = new RunningForecasting(new Dictionary<string, string?>
+        var broker = await backends.BorrowVirtualHostAsync("forecasting");
+        var configuration = new Dictionary<string, string?>
         {
             ["ConnectionStrings:Postgres"] = database.ConnectionString,
-            ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+            ["ConnectionStrings:RabbitMq"] = broker.Address.ToString(),
             ["Forecasting:ReorderInterval"] = "00:00:01",
-        });
+        };
+        var shop = new RunningForecasting(configuration, broker);
         foreach (var (key, value) in more)
         {
             shop._configuration[key] = value;
@@ -72,7 +76,11 @@ internal sealed class RunningForecasting : IAsyncDisposable
         _service = await StartReplicaAsync();
     }
 
-    public ValueTask DisposeAsync() => Service.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await Service.DisposeAsync();
+        _broker.Dispose();
+    }
 
     /// <summary>One order a day, the last one on <see cref="LastDay"/> or so many days before it.</summary>
     public async Task SellAsync(string product, int days, Func<DateTimeOffset, int> unitsOn, int until = 0)

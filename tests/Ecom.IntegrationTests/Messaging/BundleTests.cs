@@ -13,7 +13,9 @@ using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
+using RabbitMQ.Client;
 using Xunit;
+using PublishException = RabbitMQ.Client.Exceptions.PublishException;
 
 namespace Ecom.IntegrationTests.Messaging;
 
@@ -54,19 +56,19 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     {
         await using var channel = await Broker.OpenChannelAsync(default);
         await channel.QueueDeclareAsync("shop", durable: true, exclusive: false, autoDelete: false);
-        await channel.QueueBindAsync("shop", Exchange, string.Empty);
-
-        var sent = await PublishAsync("first", 250);
-        await AwaitOrdersAsync(250);
+        await AwaitSieveAsync();
         var bus = _service.Services.GetRequiredService<IBusControl>();
         await bus.StopAsync();
         await bus.StartAsync();
-        sent = [.. sent, .. await PublishAsync("second", 10)];
-        await AwaitOrdersAsync(260);
-        sent = [.. sent, .. await PublishAsync("few", 3)];
-        await AwaitOrdersAsync(263);
+        await AwaitSieveAsync();
+        await channel.QueueBindAsync("shop", Exchange, string.Empty);
 
-        Assert.Equal([1, 1, 1, 10, 50, 100, 100], _deliveries.Sizes.Order());
+        var sent = await PublishAsync("many", 250);
+        await AwaitOrdersAsync(250);
+        sent = [.. sent, .. await PublishAsync("few", 3)];
+        await AwaitOrdersAsync(253);
+
+        Assert.Equal([1, 1, 1, 50, 100, 100], _deliveries.Sizes.Order());
         var received = new List<Guid>();
         while (await channel.BasicGetAsync("shop", autoAck: true) is { } delivery)
         {
@@ -135,6 +137,14 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
             PartitionKey = orderId,
         };
     }
+
+    // Until the queue is switched, what is marked as bundled reaches it too. The broker hands back what reaches none.
+    private Task AwaitSieveAsync() => Eventually.BeTrueAsync(async () =>
+    {
+        await using var channel = await Broker.OpenChannelAsync(default);
+        var publishing = channel.BasicPublishAsync(Exchange, BundleRoute.Bundled, mandatory: true, "probe"u8.ToArray());
+        return await Record.ExceptionAsync(publishing.AsTask) is PublishException { IsReturn: true };
+    });
 
     private async Task<Guid[]> PublishAsync(string name, int count)
     {

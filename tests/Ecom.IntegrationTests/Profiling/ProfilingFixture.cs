@@ -26,6 +26,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-profiling-").FullName;
     private Dictionary<string, string?> _configuration = [];
     private WebApplication? _training;
+    private LentVirtualHost? _broker;
     private ServiceHost? _service;
     private IBusControl? _ear;
 
@@ -60,7 +61,8 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             _artefacts.TryGetValue(sha, out var artefact) ? Results.Bytes(artefact) : Results.NotFound());
         await _training.StartAsync();
 
-        var broker = await backends.CreateVirtualHostAsync();
+        _broker = await backends.BorrowVirtualHostAsync("profiling");
+        var broker = _broker.Address;
         _configuration = new Dictionary<string, string?>
         {
             ["ConnectionStrings:Postgres"] = await CreateDatabaseAsync(backends),
@@ -101,6 +103,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         await _ear!.StopAsync();
         await _service!.DisposeAsync();
         await _training!.DisposeAsync();
+        _broker!.Dispose();
         Directory.Delete(_storage, recursive: true);
     }
 

@@ -19,6 +19,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-rules-").FullName;
     private readonly ConsumedMessages _messages = new();
     private Dictionary<string, string?> _configuration = [];
+    private LentVirtualHost? _broker;
     private ModelServer? _models;
     private ServiceHost? _service;
 
@@ -36,11 +37,12 @@ internal sealed class RecommendationHost : IAsyncDisposable
     {
         var host = new RecommendationHost { Clock = clock };
         host._models = await ModelServer.StartAsync();
+        host._broker = await backends.BorrowVirtualHostAsync("recommendation");
         host._configuration = new Dictionary<string, string?>
         {
             ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("recommendation")).ConnectionString,
             ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
-            ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+            ["ConnectionStrings:RabbitMq"] = host._broker.Address.ToString(),
             ["Services:Training"] = host._models.Address,
             ["Storage:Path"] = host._storage,
             ["Recommendation:PopularInterval"] = "00:00:01",
@@ -81,6 +83,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
     {
         await Service.DisposeAsync();
         await _models!.DisposeAsync();
+        _broker!.Dispose();
         Directory.Delete(_storage, recursive: true);
     }
 

@@ -20,6 +20,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
     private readonly TaskCompletionSource _released = new();
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-training-").FullName;
     private readonly List<ServiceHost> _replicas = [];
+    private LentVirtualHost? _broker;
     private WebApplication? _featureStore;
     private Dictionary<string, string?> _configuration = [];
 
@@ -43,10 +44,11 @@ internal sealed class TrainingFixture : IAsyncDisposable
         var fixture = new TrainingFixture();
         await fixture.StartFeatureStoreAsync();
         var database = await backends.CreateDatabaseAsync("training");
+        fixture._broker = await backends.BorrowVirtualHostAsync("training");
         fixture._configuration = new Dictionary<string, string?>
         {
             ["ConnectionStrings:Postgres"] = database.ConnectionString,
-            ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+            ["ConnectionStrings:RabbitMq"] = fixture._broker.Address.ToString(),
             ["Services:FeatureStore"] = fixture._featureStore!.Urls.First(),
             ["Storage:Path"] = fixture._storage,
             ["Training:PollInterval"] = "00:00:00.2",
@@ -146,6 +148,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
         }
 
         await _featureStore!.DisposeAsync();
+        _broker!.Dispose();
         Directory.Delete(_storage, recursive: true);
     }
 

@@ -113,18 +113,19 @@ public sealed class Backends : IAsyncLifetime
 
     /// <summary>Address of an empty RabbitMQ virtual host.</summary>
     /// <returns><c>amqp://user:password@host:port/vhost</c></returns>
-    public async Task<Uri> CreateVirtualHostAsync()
+    public Task<Uri> CreateVirtualHostAsync()
     {
         var name = "test-" + NewSuffix();
         _virtualHosts.Add(name);
+        return CreateVirtualHostAsync(name);
+    }
+
+    /// <summary>A virtual host without messages that may have the queues of a service already.</summary>
+    /// <param name="service">For example <c>forecasting</c>.</param>
+    public async Task<LentVirtualHost> BorrowVirtualHostAsync(string service)
+    {
         using var client = ManagementClient();
-        var user = Uri.UnescapeDataString(Addresses.RabbitMq.UserInfo.Split(':')[0]);
-        using var created = await client.PutAsync($"api/vhosts/{name}", content: null);
-        created.EnsureSuccessStatusCode();
-        using var granted = await client.PutAsJsonAsync(
-            $"api/permissions/{name}/{user}", new { configure = ".*", write = ".*", read = ".*" });
-        granted.EnsureSuccessStatusCode();
-        return new UriBuilder(Addresses.RabbitMq) { Path = name }.Uri;
+        return await LentVirtualHost.TakeAsync(service, client, CreateVirtualHostAsync);
     }
 
     /// <summary>A broker that only this class uses, and that it may stop and start.</summary>
@@ -167,6 +168,18 @@ public sealed class Backends : IAsyncLifetime
                 using var deleted = await client.DeleteAsync($"api/vhosts/{name}");
             }
         }
+    }
+
+    private async Task<Uri> CreateVirtualHostAsync(string name)
+    {
+        using var client = ManagementClient();
+        var user = Uri.UnescapeDataString(Addresses.RabbitMq.UserInfo.Split(':')[0]);
+        using var created = await client.PutAsync($"api/vhosts/{name}", content: null);
+        created.EnsureSuccessStatusCode();
+        using var granted = await client.PutAsJsonAsync(
+            $"api/permissions/{name}/{user}", new { configure = ".*", write = ".*", read = ".*" });
+        granted.EnsureSuccessStatusCode();
+        return new UriBuilder(Addresses.RabbitMq) { Path = name }.Uri;
     }
 
     // Its tables belong to the same role.
