@@ -21,6 +21,16 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     public const string User = "ecom";
     private const string ManagementPort = "rabbitmq-management";
     private const string DistributionPort = "rabbitmq-distribution";
+
+    // The broker loads its thousand modules one by one, each time copying the table of all functions. Loading them
+    // beforehand, an application at once, saves a third of its start.
+    private const string LoadModules = """
+        -eval '[catch code:ensure_modules_loaded([list_to_atom(filename:rootname(File))
+            || File <- filelib:wildcard("*.beam", code:lib_dir(App) ++ "/ebin")])
+            || App <- [kernel, stdlib, rabbit, rabbit_common, rabbitmq_prelaunch, ra, mnesia, ssl, inets, compiler,
+                xmerl, cuttlefish, ranch, sasl, osiris, tools, public_key, observer_cli]]'
+        """;
+
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(45);
     private readonly ServerAccount _account = new("rabbitmq");
 
@@ -96,7 +106,10 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         Command = _account.Command(command),
         LogPath = instance.LogOf(name),
         WorkingDirectory = folder,
-        Environment = Variables(folder),
+        Environment = new Dictionary<string, string>(Variables(folder))
+        {
+            ["ERL_AFLAGS"] = LoadModules.ReplaceLineEndings(" "),
+        },
     });
 
     private Dictionary<string, string> Variables(string folder) => new()
