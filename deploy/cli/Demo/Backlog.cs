@@ -15,10 +15,15 @@ internal sealed class Backlog(SystemClient client)
     public async Task DrainAsync(Action<string> report, CancellationToken cancellation)
     {
         var quiet = 0;
-        for (var read = 1; quiet < QuietReads; read++)
+        for (var read = 1; ; read++)
         {
             var left = await CountAsync(cancellation);
             quiet = left == 0 ? quiet + 1 : 0;
+            if (quiet == QuietReads)
+            {
+                return;
+            }
+
             if (left > 0 && read % 8 == 0)
             {
                 report($"{left:N0} messages are under way");

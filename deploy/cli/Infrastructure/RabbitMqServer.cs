@@ -23,9 +23,11 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     private const string DistributionPort = "rabbitmq-distribution";
 
     // The broker loads its thousand modules one by one, each time copying the table of all functions. Loading them
-    // beforehand, an application at once, saves a third of its start.
+    // beforehand, an application at once, saves a third of its start. The small programs that it starts itself, one
+    // every minute, must not inherit this.
     private const string LoadModules = """
-        -eval '[catch code:ensure_modules_loaded([list_to_atom(filename:rootname(File))
+        -eval 'os:unsetenv("ERL_AFLAGS"),
+            [catch code:ensure_modules_loaded([list_to_atom(filename:rootname(File))
             || File <- filelib:wildcard("*.beam", code:lib_dir(App) ++ "/ebin")])
             || App <- [kernel, stdlib, rabbit, rabbit_common, rabbitmq_prelaunch, ra, mnesia, ssl, inets, compiler,
                 xmerl, cuttlefish, ranch, sasl, osiris, tools, public_key, observer_cli]]'
