@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using Npgsql;
+using StackExchange.Redis;
 
 namespace Ecom.ServiceDefaults.Messaging;
 
@@ -153,17 +155,32 @@ public sealed class MessageGroups<T>
         await writing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!writing.IsCompletedSuccessfully && group.Count > 1)
         {
-            foreach (var waiting in group)
-            {
-                await WriteGroupAsync([waiting]);
-            }
-
+            await WriteApartAsync(group);
             return;
         }
 
         foreach (var waiting in group)
         {
             waiting.Written.TrySetFromTask(writing);
+        }
+    }
+
+    // A server that is away or hangs would let each wait for its own timeout. One timeout may be the message's fault.
+    private async Task WriteApartAsync(IReadOnlyList<Waiting> group)
+    {
+        var unanswered = 0;
+        foreach (var (at, waiting) in group.Index())
+        {
+            if (unanswered == 2)
+            {
+                waiting.Written.TrySetFromTask(group[at - 1].Written.Task);
+                continue;
+            }
+
+            await WriteGroupAsync([waiting]);
+            var isUnanswered = waiting.Written.Task.Exception?.InnerException
+                is TimeoutException or RedisConnectionException or (NpgsqlException and not PostgresException);
+            unanswered = isUnanswered ? unanswered + 1 : 0;
         }
     }
 

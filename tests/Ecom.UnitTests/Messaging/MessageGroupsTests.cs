@@ -68,6 +68,30 @@ public sealed class MessageGroupsTests
         Assert.Equal([[1], [2, 3, 4], [5]], _written);
     }
 
+    [Theory]
+    [InlineData(new[] { 3, 5 }, new[] { 2, 3, 4, 5, 6 }, new[] { 3, 5 })]
+    [InlineData(new[] { 3, 4 }, new[] { 2, 3, 4 }, new[] { 3, 4, 5, 6 })]
+    public async Task After_two_timeouts_in_a_row_the_rest_of_a_group_fails_untried(int[] hang, int[] alone, int[] fail)
+    {
+        var groups = new MessageGroups<int>(64, async (group, token) =>
+        {
+            await WriteAsync(group, token);
+            if (group.Intersect(hang).Any())
+            {
+                throw new TimeoutException();
+            }
+        });
+        var first = groups.WriteAsync(1, default);
+        await _firstIsRunning.Task;
+        var others = Enumerable.Range(2, 5).ToDictionary(one => one, one => groups.WriteAsync(one, default));
+
+        _firstMayEnd.SetResult();
+        await Assert.ThrowsAsync<TimeoutException>(() => Task.WhenAll([first, .. others.Values]));
+
+        Assert.Equal(alone, _written.Skip(2).Select(group => group.Single()));
+        Assert.Equal(fail, others.Where(one => one.Value.IsFaulted).Select(one => one.Key));
+    }
+
     [Fact]
     public async Task A_message_that_cannot_be_written_fails_alone()
     {
