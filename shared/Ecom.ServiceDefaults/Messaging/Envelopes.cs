@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Globalization;
 using System.Text;
+using System.Text.Json;
 using Ecom.ServiceDefaults.Messaging.Bundles;
 
 namespace Ecom.ServiceDefaults.Messaging;
@@ -17,7 +18,7 @@ internal static class Envelopes
     public static string ExchangeOf(Type type) => $"{type.Namespace}:{type.Name}";
 
     /// <summary>One message.</summary>
-    public static ReadOnlyMemory<byte> Of(Guid messageId, string exchange, byte[] json, DateTimeOffset now)
+    public static ReadOnlyMemory<byte> Of(Guid messageId, string exchange, ReadOnlySpan<byte> json, DateTimeOffset now)
     {
         var envelope = Open(messageId, exchange, json.Length, now);
         envelope.Write(json);
@@ -30,7 +31,7 @@ internal static class Envelopes
     {
         var envelope = Open(
             bundleId, BundleRoute.TypeOf(rows[0].Exchange), rows.Sum(row => row.Body.Length + 64), now);
-        envelope.Write("""{"items":["""u8);
+        Encoding.UTF8.GetBytes($$"""{"exchange":"{{rows[0].Exchange}}","items":[""", envelope);
         foreach (var (at, row) in rows.Index())
         {
             Encoding.UTF8.GetBytes($$"""{"messageId":"{{row.MessageId}}","message":""", envelope);
@@ -40,6 +41,24 @@ internal static class Envelopes
 
         envelope.Write("]}}"u8);
         return envelope.WrittenMemory;
+    }
+
+    /// <summary>The bundle in an envelope; null if there is none.</summary>
+    public static Bundle<object>? ReadBundle(ReadOnlyMemory<byte> envelope)
+    {
+        try
+        {
+            var read = JsonSerializer.Deserialize<BundleEnvelope>(envelope.Span, JsonSerializerOptions.Web);
+            return read is { MessageType: [var type], Message: { Exchange: not null, Items: not null } bundle }
+                && type == $"urn:message:{BundleRoute.TypeOf(bundle.Exchange)}"
+                && bundle.Items.All(item => item is { Message.ValueKind: not JsonValueKind.Undefined })
+                    ? bundle
+                    : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
     }
 
     private static ArrayBufferWriter<byte> Open(Guid messageId, string type, int length, DateTimeOffset now)
@@ -54,4 +73,6 @@ internal static class Envelopes
         Encoding.UTF8.GetBytes(head, envelope);
         return envelope;
     }
+
+    private sealed record BundleEnvelope(string[]? MessageType, Bundle<object>? Message);
 }

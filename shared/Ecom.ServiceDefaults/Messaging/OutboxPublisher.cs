@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using Ecom.ServiceDefaults.Messaging.Bundles;
 using RabbitMQ.Client;
 
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Publishes outbox rows over a channel of its own, each until the broker confirmed it. Many small ones of a type and
+/// Publishes outbox rows over a channel of its own, each until the broker confirmed it. Many of a type and
 /// trace also go out as a bundle, which <see cref="BundleRoute"/> gives to queues in their place.
 /// </summary>
 internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
@@ -14,7 +15,7 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
     private const string TraceHeader = "MT-Activity-Id";
     private const int FewestInBundle = 4;
     private const int MostInBundle = 100;
-    private const int LargestBundled = 16_000;
+    private const int FullBundleBytes = 256_000;
     private static readonly ActivitySource _source = new("Ecom.Messaging");
     private readonly HashSet<string> _declared = [];
 
@@ -28,15 +29,9 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
     public async Task PublishAsync(
         IReadOnlyList<OutboxRow> rows, IReadOnlySet<string> bundled, DateTimeOffset now, CancellationToken cancellation)
     {
-        OutboxRow[][] bundles =
-        [
-            .. rows.Where(row => bundled.Contains(row.Exchange) && row.Body.Length <= LargestBundled)
-                .GroupBy(row => (row.Exchange, row.TraceParent))
-                .SelectMany(alike => alike.Chunk(MostInBundle))
-                .Where(bundle => bundle.Length >= FewestInBundle),
-        ];
+        var deliveries = Deliveries(rows, bundled);
         var exchanges = rows.Select(row => row.Exchange)
-            .Concat(bundles.Select(bundle => BundleRoute.ExchangeOf(bundle[0].Exchange)));
+            .Concat(deliveries.Where(some => some.Length > 1).Select(some => BundleRoute.ExchangeOf(some[0].Exchange)));
         foreach (var exchange in exchanges.Where(exchange => !_declared.Contains(exchange)))
         {
             // As MassTransit declares it; a message that nobody consumes yet has no exchange either.
@@ -45,18 +40,40 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
             _declared.Add(exchange);
         }
 
-        var inBundles = bundles.SelectMany(bundle => bundle).Select(row => row.MessageId).ToHashSet();
-        await Task.WhenAll(rows.Where(row => !inBundles.Contains(row.MessageId))
-            .Select(row => PublishAsync(row, now, cancellation))
-            .Concat(bundles.Select(bundle => PublishAsync(bundle, now, cancellation))));
+        await Task.WhenAll(deliveries.Select(some =>
+            some is [var row] ? PublishAsync(row, now, cancellation) : PublishAsync(some, now, cancellation)));
     }
 
-    /// <summary>Puts a message into one queue; returns when the broker confirmed it.</summary>
-    public async Task SendAsync(string queue, OutboxMessage message, DateTimeOffset now, CancellationToken cancellation)
+    /// <summary>Puts a message of a bundle into one queue; returns when the broker confirmed it.</summary>
+    public async Task SendAsync(
+        string queue, string exchange, BundleItem item, DateTimeOffset now, CancellationToken cancellation)
     {
-        var envelope = Envelopes.Of(message.MessageId, Envelopes.ExchangeOf(message.Type), message.Json, now);
-        var properties = PropertiesOf(message.MessageId, Activity.Current);
+        var envelope = Envelopes.Of(item.MessageId, exchange, JsonMarshal.GetRawUtf8Value(item.Message), now);
+        var properties = PropertiesOf(item.MessageId, Activity.Current);
         await channel.BasicPublishAsync(string.Empty, queue, mandatory: true, properties, envelope, cancellation);
+    }
+
+    /// <summary>Bundles and single rows. Those of a type keep their order: only neighbours are bundled.</summary>
+    internal static OutboxRow[][] Deliveries(IReadOnlyList<OutboxRow> rows, IReadOnlySet<string> bundled)
+    {
+        var runs = new List<List<OutboxRow>>();
+        var open = new Dictionary<string, List<OutboxRow>>();
+        foreach (var row in rows)
+        {
+            if (!open.Remove(row.Exchange, out var run) || run[0].TraceParent != row.TraceParent)
+            {
+                runs.Add(run = []);
+            }
+
+            run.Add(row);
+            if (bundled.Contains(row.Exchange) && run.Count < MostInBundle
+                && run.Sum(one => one.Body.Length) < FullBundleBytes)
+            {
+                open[row.Exchange] = run;
+            }
+        }
+
+        return [.. runs.SelectMany(run => run.Chunk(run.Count >= FewestInBundle ? run.Count : 1))];
     }
 
     private async Task PublishAsync(OutboxRow row, DateTimeOffset now, CancellationToken cancellation)
@@ -73,6 +90,8 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
 
         // The bundle comes last: a queue that is just being switched to bundles then misses nothing.
         var id = Guid.CreateVersion7(now);
+        var properties = PropertiesOf(id, span);
+        (properties.Headers ??= new Dictionary<string, object?>())[BundleRoute.SizeHeader] = bundle.Length;
         await Task.WhenAll(
         [
             .. bundle.Select(row => PublishAloneAsync(row, BundleRoute.Bundled, span, now, cancellation)),
@@ -80,7 +99,7 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
                 BundleRoute.ExchangeOf(bundle[0].Exchange),
                 string.Empty,
                 mandatory: false,
-                PropertiesOf(id, span),
+                properties,
                 Envelopes.Of(id, bundle, now),
                 cancellation).AsTask(),
         ]);
@@ -112,22 +131,4 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
         Persistent = true,
         Headers = span is null ? null : new Dictionary<string, object?> { [TraceHeader] = span.Id },
     };
-}
-
-/// <summary>A row of table <c>outbox</c>.</summary>
-/// <param name="MessageId">Id of the message.</param>
-/// <param name="MessageType">Its type and assembly.</param>
-/// <param name="Body">UTF-8 JSON.</param>
-/// <param name="TraceParent">Trace to publish it in, or null.</param>
-internal sealed record OutboxRow(Guid MessageId, string MessageType, byte[] Body, string? TraceParent)
-{
-    /// <summary>The exchange of the type, and its name in MassTransit's envelope: <c>Namespace:Type</c>.</summary>
-    public string Exchange { get; } = ExchangeOf(MessageType);
-
-    private static string ExchangeOf(string messageType)
-    {
-        var name = messageType.AsSpan()[..messageType.IndexOf(',', StringComparison.Ordinal)];
-        var dot = name.LastIndexOf('.');
-        return $"{name[..dot]}:{name[(dot + 1)..]}";
-    }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Json;
+using System.Text;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts;
@@ -85,15 +86,12 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
 
         var sent = await PublishAsync("order", 20);
 
-        using var ops = _service.CreateClient(Scopes.Ops);
-        var errors = await Eventually.ReadAsync(
-            () => ops.GetFromJsonAsync<JsonElement>("/v1/errors"),
-            page => page.GetProperty("items").GetArrayLength() > 0);
-        var parked = Assert.Single(errors.GetProperty("items").EnumerateArray());
+        var parked = await ReadParkedAsync();
         Assert.Equal(sent[7], parked.GetProperty("messageId").GetGuid());
         await AwaitOrdersAsync(19);
 
         await ExecuteAsync("alter table order_lines drop constraint trial");
+        using var ops = _service.CreateClient(Scopes.Ops);
         using var replay = await ops.PostAsync($"/v1/errors/{parked.GetProperty("id")}/replay", null);
         await AwaitOrdersAsync(20);
     }
@@ -102,6 +100,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     public async Task Messages_in_bundles_count_as_waiting_and_any_other_routing_key_gets_through()
     {
         using var client = _service.CreateClient();
+        await AwaitSieveAsync();
         await using (var connection = await Database.OpenConnectionAsync())
         {
             await using var transaction = await connection.BeginTransactionAsync();
@@ -115,6 +114,68 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
             Order("own"), context => context.SetRoutingKey("orders.europe"));
         await AwaitOrdersAsync(31);
     }
+
+    [Fact]
+    public async Task A_single_message_does_not_pass_bundles_that_wait()
+    {
+        using var client = _service.CreateClient();
+        await AwaitSieveAsync();
+        await using (var connection = await Database.OpenConnectionAsync())
+        {
+            await using var transaction = await connection.BeginTransactionAsync();
+            await connection.ExecuteAsync("lock order_lines in share mode");
+            for (var bundle = 1; bundle <= 7; bundle++)
+            {
+                await PublishAsync($"order-{bundle}", 4);
+                await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 4 * bundle);
+            }
+
+            await _service.Services.GetRequiredService<IBus>().Publish(Order("single"));
+            await PublishAsync("behind", 4);
+            await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 32);
+            Assert.DoesNotContain(1, _deliveries.Sizes);
+        }
+
+        await AwaitOrdersAsync(33);
+    }
+
+    [Fact]
+    public async Task A_bundle_that_was_given_up_comes_again_message_by_message_and_only_the_unreadable_is_parked()
+    {
+        OutboxRow[] rows = [Row("first"), Row("half", """{"orderId":"half","ofLaterVersion":1}"""), Row("last")];
+        await using var channel = await Broker.OpenChannelAsync(default);
+
+        await channel.BasicPublishAsync(
+            string.Empty, $"{Queue}_error", Envelopes.Of(Guid.NewGuid(), rows, DateTimeOffset.UnixEpoch));
+
+        Assert.Equal(rows[1].MessageId, (await ReadParkedAsync()).GetProperty("messageId").GetGuid());
+        await AwaitOrdersAsync(2);
+        Assert.Equal([1, 1], _deliveries.Sizes);
+    }
+
+    [Fact]
+    public async Task A_message_that_cannot_be_read_leaves_its_bundle_as_it_was_written()
+    {
+        OutboxRow[] rows = [Row("first"), Row("half", """{"orderId":"half","ofLaterVersion":1}"""), Row("last")];
+        await using var channel = await Broker.OpenChannelAsync(default);
+        var properties = new BasicProperties { ContentType = "application/vnd.masstransit+json" };
+
+        await channel.BasicPublishAsync(
+            string.Empty, Queue, true, properties, Envelopes.Of(Guid.NewGuid(), rows, DateTimeOffset.UnixEpoch));
+
+        var parked = await ReadParkedAsync();
+        using var ops = _service.CreateClient(Scopes.Ops);
+        Assert.Contains("ofLaterVersion", await ops.GetStringAsync($"/v1/errors/{parked.GetProperty("id")}"));
+        Assert.Equal(rows[1].MessageId, parked.GetProperty("messageId").GetGuid());
+        await AwaitOrdersAsync(2);
+        Assert.Equal([3], _deliveries.Sizes);
+    }
+
+    private static OutboxRow Row(string orderId, string? json = null) => new(
+        Guid.NewGuid(),
+        typeof(OrderPlaced).AssemblyQualifiedName!,
+        json is null ? Outbox.Serialize(Order(orderId)) : Encoding.UTF8.GetBytes(json),
+        TraceParent: null);
 
     private static async Task<int> ReadWaitingAsync(HttpClient client) =>
         (await client.GetFromJsonAsync<JsonElement>("/health/ready")).GetProperty("checks").EnumerateArray()
@@ -136,6 +197,15 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
             ReceivedAt = at,
             PartitionKey = orderId,
         };
+    }
+
+    private async Task<JsonElement> ReadParkedAsync()
+    {
+        using var ops = _service.CreateClient(Scopes.Ops);
+        var errors = await Eventually.ReadAsync(
+            () => ops.GetFromJsonAsync<JsonElement>("/v1/errors"),
+            page => page.GetProperty("items").GetArrayLength() > 0);
+        return Assert.Single(errors.GetProperty("items").EnumerateArray());
     }
 
     // Until the queue is switched, what is marked as bundled reaches it too. The broker hands back what reaches none.

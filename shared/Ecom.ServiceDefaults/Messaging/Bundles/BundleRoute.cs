@@ -23,6 +23,9 @@ internal sealed partial class BundleRoute(string exchange, string queue, Broker 
     /// <summary>Routing key of a message that is in a bundle too.</summary>
     public const string Bundled = "bundled";
 
+    /// <summary>Header of a bundle: how many messages it holds.</summary>
+    public const string SizeHeader = "Bundle-Size";
+
     /// <summary>The exchange of the bundles of a type, as MassTransit names it.</summary>
     public static string ExchangeOf(string exchange) => $"{typeof(Bundle<>).Namespace}:Bundle--{exchange}--";
 

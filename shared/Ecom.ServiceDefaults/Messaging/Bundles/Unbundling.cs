@@ -1,8 +1,11 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Reflection;
+using System.Text.Json;
 using MassTransit;
+using MassTransit.Configuration;
 using MassTransit.Context;
+using MassTransit.Serialization;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -30,10 +33,56 @@ internal sealed partial class Unbundling(
     /// <summary>Lets a queue take bundles of what its consumer consumes.</summary>
     public void AddTo(IReceiveEndpointConfigurator endpoint, string queue, Type consumer)
     {
+        var places = new SemaphoreSlim(BundlesAtOnce);
+        endpoint.AddPrePipeSpecification(new InlineFilterPipeSpecification<ConsumeContext>(
+            (delivery, next) => TakeTurnAsync(delivery, next, queue, places)));
         var message = consumer.GetInterface(typeof(IConsumer<>).Name)!.GenericTypeArguments[0];
         typeof(Unbundling).GetMethod(nameof(Add), BindingFlags.Instance | BindingFlags.NonPublic)!
             .MakeGenericMethod(consumer, message)
             .Invoke(this, [endpoint, queue]);
+    }
+
+    /// <summary>Puts the messages of a bundle that failed as a whole back into its queue, each alone.</summary>
+    /// <returns>False if it is no bundle, or cannot be read.</returns>
+    public async Task<bool> TrySplitAsync(string queue, ReadOnlyMemory<byte> envelope, CancellationToken cancellation)
+    {
+        if (Envelopes.ReadBundle(envelope) is not { } bundle)
+        {
+            return false;
+        }
+
+        await SendAloneAsync(queue, bundle.Exchange, bundle.Items, cancellation);
+        LogAlone(bundle.Items.Count, bundle.Items.Count, queue, "the bundle was given up");
+        return true;
+    }
+
+    // A single message takes no place, but does not pass the bundles that wait for one: fraud judges a payment by
+    // those before it.
+    private async Task TakeTurnAsync(
+        ConsumeContext delivery, IPipe<ConsumeContext> next, string queue, SemaphoreSlim places)
+    {
+        var size = delivery.ReceiveContext.TransportHeaders.Get<int>(BundleRoute.SizeHeader) ?? 0;
+        var isPlaced = false;
+        _held.AddOrUpdate(queue, size, (_, held) => held + size);
+        try
+        {
+            await places.WaitAsync(delivery.CancellationToken);
+            isPlaced = size > 0;
+            if (!isPlaced)
+            {
+                places.Release();
+            }
+
+            await next.Send(delivery);
+        }
+        finally
+        {
+            _held.AddOrUpdate(queue, 0, (_, held) => held - size);
+            if (isPlaced)
+            {
+                places.Release();
+            }
+        }
     }
 
     private void Add<TConsumer, T>(IReceiveEndpointConfigurator endpoint, string queue)
@@ -42,31 +91,12 @@ internal sealed partial class Unbundling(
     {
         endpoint.ConnectReceiveEndpointObserver(
             ActivatorUtilities.CreateInstance<BundleRoute>(services, Envelopes.ExchangeOf(typeof(T)), queue));
-        var places = new SemaphoreSlim(BundlesAtOnce);
         endpoint.Handler<Bundle<T>>(async bundle =>
         {
-            Hold(queue, bundle.Message.Items.Count);
-            try
-            {
-                await places.WaitAsync(bundle.CancellationToken);
-                try
-                {
-                    await using var scope = services.CreateAsyncScope();
-                    await ConsumeAsync(scope.ServiceProvider.GetRequiredService<TConsumer>(), bundle, queue);
-                }
-                finally
-                {
-                    places.Release();
-                }
-            }
-            finally
-            {
-                Hold(queue, -bundle.Message.Items.Count);
-            }
+            await using var scope = services.CreateAsyncScope();
+            await ConsumeAsync(scope.ServiceProvider.GetRequiredService<TConsumer>(), bundle, queue);
         });
     }
-
-    private void Hold(string queue, int messages) => _held.AddOrUpdate(queue, messages, (_, held) => held + messages);
 
     private async Task ConsumeAsync<T>(IConsumer<T> consumer, ConsumeContext<Bundle<T>> bundle, string queue)
         where T : class
@@ -76,23 +106,30 @@ internal sealed partial class Unbundling(
         // As tasks, whatever is thrown.
         Task[] consuming =
         [
-            .. items.Select(async item =>
-                await consumer.Consume(new MessageConsumeContext<T>(new Alone(bundle, item.MessageId), item.Message))),
+            .. items.Select(async item => await consumer.Consume(new MessageConsumeContext<T>(
+                new Alone(bundle, item.MessageId),
+                item.Message.Deserialize<T>(SystemTextJsonMessageSerializer.Options)!))),
         ];
         await Task.WhenAll(consuming).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        BundleItem<T>[] failed = [.. items.Where((_, at) => !consuming[at].IsCompletedSuccessfully)];
+        BundleItem[] failed = [.. items.Where((_, at) => !consuming[at].IsCompletedSuccessfully)];
         if (failed.Length > 0)
         {
-            bundle.CancellationToken.ThrowIfCancellationRequested();
-            await using var publisher = new OutboxPublisher(await broker.OpenChannelAsync(bundle.CancellationToken));
-            await Task.WhenAll(failed.Select(item => publisher.SendAsync(
-                queue, new OutboxMessage(item.MessageId, item.Message), clock.GetUtcNow(), bundle.CancellationToken)));
+            await SendAloneAsync(queue, bundle.Message.Exchange, failed, bundle.CancellationToken);
             var fault = consuming.First(task => !task.IsCompletedSuccessfully).Exception?.InnerException;
             LogAlone(failed.Length, items.Count, queue, fault?.Message ?? "cancelled");
         }
 
         _unbundled.Add(
             items.Count - failed.Length, new KeyValuePair<string, object?>("messaging.destination.name", queue));
+    }
+
+    private async Task SendAloneAsync(
+        string queue, string exchange, IEnumerable<BundleItem> items, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        await using var publisher = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
+        await Task.WhenAll(
+            items.Select(item => publisher.SendAsync(queue, exchange, item, clock.GetUtcNow(), cancellation)));
     }
 
     [LoggerMessage(

@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.Messaging.Bundles;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Npgsql;
@@ -17,6 +18,7 @@ internal sealed partial class Parking(
     FailureQueues queues,
     ParkedMessages parked,
     ParkedCounts counts,
+    Unbundling bundles,
     TimeProvider clock,
     ILogger<Parking> logger) : BackgroundService
 {
@@ -117,11 +119,16 @@ internal sealed partial class Parking(
         {
             try
             {
-                await parked.AddAsync(message, stopping);
+                // A bundle is never parked: one of its messages may be to blame, and each has its own inbox row.
+                if (!await bundles.TrySplitAsync(message.Queue, delivery.Body, stopping))
+                {
+                    await parked.AddAsync(message, stopping);
+                }
+
                 await channel.BasicAckAsync(delivery.DeliveryTag, multiple: false, stopping);
                 return;
             }
-            catch (NpgsqlException error)
+            catch (Exception error) when (error is NpgsqlException or RabbitMQClientException or IOException)
             {
                 LogNotStored(message.MessageId, message.Queue, error.Message);
                 await Task.Delay(_wait, clock, stopping);
