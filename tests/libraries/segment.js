@@ -1,10 +1,20 @@
-// Segment's library for Node.js: sends a view, and prints what it reports of it.
+// Segment's library for Node.js: sends each event of the specification, and prints what it reports of each.
+import { readFileSync } from "node:fs";
 import { Analytics } from "@segment/analytics-node";
 
-const [host, writeKey, productId] = process.argv.slice(2);
-const analytics = new Analytics({ host, writeKey, maxRetries: 0 });
-analytics.on("error", (error) => console.log(`failed ${error.reason?.message}`));
-analytics.track(
-  { event: "Product Viewed", userId: "ann", properties: { product_id: productId } },
-  (error, sent) => error ?? console.log(`sent ${sent.event.messageId}`));
-await analytics.closeAndFlush();
+const [host, writeKey] = process.argv.slice(2);
+const spec = JSON.parse(readFileSync(new URL("spec.json", import.meta.url)));
+
+async function send(key, events, properties) {
+  const analytics = new Analytics({ host, writeKey: key });
+  for (const event of events) {
+    analytics.track({ event, userId: "ann", properties }, (error, sent) => console.log(
+      error ? `failed ${sent.failedDelivery().reason.message}` : `sent ${sent.event.messageId} ${event}`));
+  }
+
+  await analytics.closeAndFlush();
+}
+
+await send(writeKey, spec.events, spec.properties);
+await send(writeKey, ["Product Viewed"], { product_id: "" });
+await send("none-such", ["Product Viewed"], spec.properties);

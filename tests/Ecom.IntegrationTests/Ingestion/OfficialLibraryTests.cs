@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Cli.Infrastructure;
 using Ecom.Testing;
@@ -16,6 +17,15 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>, IAsyncLifetime
 {
     private static readonly string _folder = Path.Combine(Repository.Root, "tests", "libraries");
+
+    private static readonly string[] _spec =
+    [
+        .. JsonNode.Parse(File.ReadAllText(Path.Combine(_folder, "spec.json")))!["events"]!
+            .AsArray().GetValues<string>(),
+    ];
+
+    // The key of a page may not send them.
+    private static readonly string[] _ofServers = ["Order Cancelled", "Order Completed", "Order Refunded"];
 
     private readonly KeyFile _keys = new KeyFile()
         .With("browser", ["collect"], ["http://127.0.0.1:*"])
@@ -51,67 +61,80 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
     }
 
     [Fact]
-    public async Task Segment_in_node_sends_an_event_once_and_learns_what_is_refused()
+    public async Task Segment_in_node_sends_each_event_once_and_learns_what_is_refused()
     {
-        var sent = await RunAsync("server", "node");
-        var refused = await RunAsync("server", productId: "");
-        var unknown = await RunAsync("none-such", "nothing");
+        var start = new ProcessStartInfo("node", [Path.Combine(_folder, "segment.js"), Address, "server"]);
 
-        var messageId = Assert.Single(await ReadAsync("select message_id from events"));
-        Assert.Equal($"sent {messageId}", sent);
-        Assert.Equal("failed [422] Unprocessable Entity", refused);
-        Assert.Equal("failed [401] Unauthorized", unknown);
+        var told = (await ExternalCommand.TryRunAsync(start, _ => { }, default)).Output.Trim().Split('\n');
+
+        var sent = Reported("sent", told);
+        Assert.Equal(_spec.Order(), sent.Select(one => one.Name).Order());
+        await AssertLogHoldsAsync(sent);
+        Assert.Equal(["failed [422] Unprocessable Entity", "failed [401] Unauthorized"], told[_spec.Length..]);
     }
 
     [Fact]
-    public async Task Segment_in_a_page_sends_each_event_once_and_learns_which_one_is_refused()
+    public async Task Segment_in_a_page_sends_each_event_once_and_learns_which_are_refused()
     {
         await using var browser = Open("segment.html");
 
-        var told = await Eventually.ReadAsync(
-            () => Task.FromResult(_told.ToArray()), told => told.Length == 4);
+        var told = await ToldAsync(_spec.Length + 2);
 
-        var sent = told.Where(one => one.Contains(" sent ", StringComparison.Ordinal)).Select(one => one.Split(' '));
-        Assert.Equal(["identify", "page", "view"], sent.Select(one => one[0]).Order());
-        Assert.Equal(sent.Select(one => one[2]).Order(), (await ReadAsync("select message_id from events")).Order());
-        Assert.StartsWith("order failed", told.Single(one => !one.Contains(" sent ", StringComparison.Ordinal)));
+        var sent = Reported("sent", told);
+        Assert.Equal(
+            _spec.Except(_ofServers).Concat(["identify", "page"]).Order(), sent.Select(one => one.Name).Order());
+        await AssertLogHoldsAsync(sent);
+        Assert.Equal(_ofServers, Reported("failed", told).Select(one => one.Name).Order());
         Assert.Empty(await ReadAsync("select customer_id from identities"));
     }
 
     [Theory]
     [InlineData("")]
     [InlineData("&beacon")]
-    public async Task RudderStack_in_a_page_sends_each_event_once(string transport)
+    public async Task RudderStack_in_a_page_sends_each_event_once_and_reports_errors_only_of_the_refused(
+        string transport)
     {
         await using var browser = Open("rudderstack.html", transport);
+        var calls = _spec.Length + 1;
 
-        var kinds = await Eventually.ReadAsync(
-            async () => (await ReadAsync("select kind from events order by kind")).ToArray(),
-            kinds => kinds.Length >= 2);
-        var refused = await Eventually.ReadAsync(
-            async () => (await ReadAsync("select reason from rejections")).ToArray(), reasons => reasons.Length > 0);
+        // A beacon learns of no answer.
+        var failures = transport.Length == 0 ? _ofServers.Length : 0;
+        await Eventually.ReadAsync(
+            async () => (await ReadAsync("select kind from events union all select kind from rejections")).Count(),
+            judged => judged >= calls);
+        var told = await ToldAsync(calls + failures);
 
-        Assert.Equal(["PageViewed", "ProductViewed"], kinds);
-        Assert.Equal(["public_key"], refused);
-        if (transport.Length == 0)
-        {
-            // A beacon learns of no answer.
-            await Eventually.BeTrueAsync(() => Task.FromResult(
-                _told.Any(one => one.Contains("422", StringComparison.Ordinal))));
-        }
+        var taken = Reported("sent", told);
+        var refused = taken.Where(one => _ofServers.Contains(one.Name)).ToArray();
+        Assert.Equal(_spec.Append("page").Order(), taken.Select(one => one.Name).Order());
+        await AssertLogHoldsAsync(taken.Except(refused));
+        Assert.Equal(
+            ["PageViewed", "ProductViewed"],
+            await ReadAsync("select kind from events where kind like 'P%Viewed' order by kind"));
+        Assert.Equal(
+            refused.Select(one => $"{one.MessageId} public_key").Order(),
+            (await ReadAsync("select message_id || ' ' || reason from rejections")).Order());
+        var errors = told.Where(one => one.StartsWith("error ", StringComparison.Ordinal)).ToArray();
+        Assert.Equal(failures, errors.Length);
+        Assert.All(errors, error => Assert.Contains("status 422", error, StringComparison.Ordinal));
+        Assert.All(refused.Take(failures), one =>
+            Assert.Single(errors, error => error.Contains(one.MessageId, StringComparison.Ordinal)));
     }
+
+    // Scripts tell of each event in one line: what the library reported, the message id, and the name.
+    private static (string MessageId, string Name)[] Reported(string outcome, string[] told) =>
+        [.. told.Select(line => line.Split(' ', 3)).Where(one => one[0] == outcome).Select(one => (one[1], one[2]))];
+
+    private async Task AssertLogHoldsAsync(IEnumerable<(string MessageId, string Name)> sent) => Assert.Equal(
+        sent.Select(one => one.MessageId).Order(), (await ReadAsync("select message_id from events")).Order());
+
+    private Task<string[]> ToldAsync(int lines) =>
+        Eventually.ReadAsync(() => Task.FromResult(_told.ToArray()), told => told.Length >= lines);
 
     private string Address => _service.Address.GetLeftPart(UriPartial.Authority);
 
     private Browser Open(string page, string more = "") =>
         Browser.Open(new Uri($"{_pages.Urls.First()}/{page}#key=browser&address={Address}{more}"));
-
-    private async Task<string> RunAsync(string key, string productId)
-    {
-        var start = new ProcessStartInfo("node", [Path.Combine(_folder, "segment.js"), Address, key, productId]);
-        var result = await ExternalCommand.TryRunAsync(start, _ => { }, default);
-        return result.Output.Trim();
-    }
 
     private async Task<IEnumerable<string>> ReadAsync(string sql)
     {

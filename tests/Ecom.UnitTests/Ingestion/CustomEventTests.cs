@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 
@@ -6,42 +7,15 @@ namespace Ecom.UnitTests.Ingestion;
 /// <summary>Nothing that a shop says is dropped: what has no message of its own is a custom event.</summary>
 public sealed class CustomEventTests
 {
+    private static readonly JsonNode _spec = JsonNode.Parse(Repository.Read("tests/libraries/spec.json"))!;
+
+    public static TheoryData<string> Vocabulary => [.. _spec["events"]!.AsArray().GetValues<string>()];
+
     [Theory]
-    [InlineData("Products Searched")]
-    [InlineData("Product List Viewed")]
-    [InlineData("Product List Filtered")]
-    [InlineData("Promotion Viewed")]
-    [InlineData("Promotion Clicked")]
-    [InlineData("Product Clicked")]
-    [InlineData("Product Viewed")]
-    [InlineData("Product Added")]
-    [InlineData("Product Removed")]
-    [InlineData("Cart Viewed")]
-    [InlineData("Checkout Started")]
-    [InlineData("Checkout Step Viewed")]
-    [InlineData("Checkout Step Completed")]
-    [InlineData("Payment Info Entered")]
-    [InlineData("Order Updated")]
-    [InlineData("Order Completed")]
-    [InlineData("Order Refunded")]
-    [InlineData("Order Cancelled")]
-    [InlineData("Coupon Entered")]
-    [InlineData("Coupon Applied")]
-    [InlineData("Coupon Denied")]
-    [InlineData("Coupon Removed")]
-    [InlineData("Product Added to Wishlist")]
-    [InlineData("Product Removed from Wishlist")]
-    [InlineData("Wishlist Product Added to Cart")]
-    [InlineData("Product Shared")]
-    [InlineData("Cart Shared")]
-    [InlineData("Product Reviewed")]
+    [MemberData(nameof(Vocabulary))]
     public void Every_event_of_the_commerce_vocabulary_is_taken(string name)
     {
-        var read = Read.Track(name, new
-        {
-            order_id = "o1", product_id = "p1", query = "mug", rating = 4, checkout_id = "c1", step = 2,
-            products = new[] { new { product_id = "p1", price = 5, quantity = 1 } },
-        });
+        var read = Read.Track(name, _spec["properties"]!);
 
         Assert.Null(read.Rejection);
         Assert.NotNull(read.Message);
