@@ -1,0 +1,75 @@
+using System.Text.Json;
+using Ecom.Cli.Import;
+using Ecom.Forecasting;
+using Ecom.Recommendation;
+using Ecom.Training;
+using Ecom.Training.Trainers;
+
+namespace Ecom.UnitTests.Import;
+
+/// <summary>The summary of an import promises only what the services do.</summary>
+public sealed class ReadyUsesTests
+{
+    private static readonly string[] _everything =
+        After("OrderPlaced", "ProductViewed", "CustomerIdentified", "PaymentAttempted");
+
+    [Fact]
+    public void Orders_give_something_now_something_soon_and_something_after_a_first_training() => Assert.Equal(
+        [
+            "The shop can use now: popular products, profiles of customers, fraud checks by rules.",
+            "Follows by itself:",
+            "  products bought together",
+            "  forecasts",
+            "  reorder proposals",
+            "Needs a model. Start its first run with POST /v1/runs of training; later runs follow by themselves:",
+            "  personal recommendations",
+            "  segments",
+            "  predictions of customers",
+            "Missing for audiences by the consents that were stated: customers with their consents.",
+            "Missing for recommendations by visit: what visitors look at, from the storefront.",
+            "Missing for fraud checks that learn: payments.",
+        ],
+        After("OrderPlaced").Select(line => line[0] == ' ' ? line.Split(':')[0] : line));
+
+    [Fact]
+    public void Without_events_only_rules_work_and_nothing_is_promised()
+    {
+        var lines = After();
+
+        Assert.Equal("The shop can use now: fraud checks by rules.", lines[0]);
+        Assert.All(lines[1..], line => Assert.StartsWith("Missing for ", line, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("personal recommendations", "blend")]
+    [InlineData("segments", "segments")]
+    [InlineData("predictions of customers", "purchases")]
+    [InlineData("fraud checks that learn", "fraud-trees")]
+    public void What_needs_a_model_names_its_trainer_and_the_schedule_of_training(string use, string trainer)
+    {
+        var days = new TrainingOptions().RetrainAfter[TrainerCatalogue.Find(trainer)!.Model].TotalDays;
+        var often = days switch { 1 => "daily", 7 => "weekly", _ => $"every {days} days" };
+
+        Assert.DoesNotContain(use, _everything[0], StringComparison.Ordinal);
+        Assert.Matches($"trainer {trainer}, .*; then {often}$", Of(use));
+    }
+
+    [Fact]
+    public void Times_and_amounts_are_the_defaults_of_the_services()
+    {
+        Assert.Matches(
+            $"within {new RecommendationOptions().TogetherInterval.TotalMinutes} minutes",
+            Of("products bought together"));
+        Assert.Matches("within an hour", Of("forecasts"));
+        Assert.Equal(TimeSpan.FromHours(1), new ForecastingOptions().RefreshInterval);
+        Assert.Matches($"needs {new BlendOptions().MinimumInteractions} ", Of("personal recommendations"));
+        Assert.Matches($"needs {new SegmentsOptions().MinimumCustomers} ", Of("segments"));
+        Assert.Matches($"needs {3 * new FraudTreesOptions().MinimumFrauds} ", Of("fraud checks that learn"));
+    }
+
+    private static string Of(string use) =>
+        Assert.Single(_everything, line => line.StartsWith($"  {use}:", StringComparison.Ordinal));
+
+    private static string[] After(params string[] kinds) =>
+        [.. ReadyUses.Of(JsonSerializer.SerializeToNode(new { acceptedByKind = kinds.ToDictionary(k => k, _ => 1) })!)];
+}
