@@ -106,7 +106,8 @@ internal static class ImportCommand
         reader.Settle();
         if (parsed.GetValue(_saveMap) is { } saved)
         {
-            MappingFile.Save(saved, [.. reader.Tables.Select(table => table.Mapping).Distinct()]);
+            ImportFiles.Write(saved, _saveMap.Name,
+                () => MappingFile.Save(saved, [.. reader.Tables.Select(table => table.Mapping).Distinct()]));
         }
 
         var import = isDry ? null : Connect(target!, IsHere(parsed));
@@ -128,12 +129,11 @@ internal static class ImportCommand
             await ShowUsesAsync(target!, cancellation);
         }
 
-        await WriteFilesAsync(parsed, history, report, cancellation);
+        WriteFiles(parsed, history, report);
         return (isDry || !report.DryRun) && report.IsGood ? 0 : 1;
     }
 
-    private static async Task WriteFilesAsync(
-        ParseResult parsed, History history, ImportReport report, CancellationToken cancellation)
+    private static void WriteFiles(ParseResult parsed, History history, ImportReport report)
     {
         foreach (var written in RejectedFile.WriteAll(history, StateFolder, parsed.GetValue(_rejected)))
         {
@@ -142,7 +142,8 @@ internal static class ImportCommand
 
         if (parsed.GetValue(_json) is { } json)
         {
-            await File.WriteAllTextAsync(json, JsonSerializer.Serialize(report, TransferDisplay.Json), cancellation);
+            ImportFiles.Write(json, _json.Name,
+                () => File.WriteAllText(json, JsonSerializer.Serialize(report, TransferDisplay.Json)));
         }
     }
 

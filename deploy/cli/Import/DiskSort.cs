@@ -20,6 +20,9 @@ internal sealed class DiskSort<T>(
     /// <summary>Everything that was added.</summary>
     public int Count { get; private set; }
 
+    /// <summary>Opens an empty file for a part.</summary>
+    public Func<FileStream> OpenPart { get; init; } = OpenNameless;
+
     public void Add(T item)
     {
         _held.Add(item);
@@ -45,7 +48,17 @@ internal sealed class DiskSort<T>(
 
     public void Dispose()
     {
-        _parts.ForEach(part => part.File.Dispose());
+        foreach (var (file, _) in _parts)
+        {
+            try
+            {
+                file.Dispose();
+            }
+            catch (IOException)
+            {
+                // Closing tries once more to write what found no room, and would hide the message about that.
+            }
+        }
     }
 
     private IEnumerable<T> Merge()
@@ -76,20 +89,26 @@ internal sealed class DiskSort<T>(
 
     // Customers' data lies here for a moment: only the owner may read it, and it has no name, so that an import that is
     // killed leaves nothing.
+    private static FileStream OpenNameless()
+    {
+        var path = Path.Combine(Path.GetTempPath(), $"ecom-import-{Guid.NewGuid():N}");
+        var file = new FileStream(path, new FileStreamOptions
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.ReadWrite,
+            BufferSize = BufferBytes,
+            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+        });
+        File.Delete(path);
+        return file;
+    }
+
     private void Spill()
     {
         _held.Sort(compare);
-        var path = Path.Combine(Path.GetTempPath(), $"ecom-import-{Guid.NewGuid():N}");
         try
         {
-            var file = new FileStream(path, new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew,
-                Access = FileAccess.ReadWrite,
-                BufferSize = BufferBytes,
-                UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-            });
-            File.Delete(path);
+            var file = OpenPart();
             _parts.Add((file, _held.Count));
             using var writer = new BinaryWriter(file, Encoding.UTF8, leaveOpen: true);
             _held.ForEach(item => write(writer, item));

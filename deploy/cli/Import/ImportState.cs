@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 
 namespace Ecom.Cli.Import;
@@ -40,7 +41,7 @@ internal sealed record ImportState
         var found = Find(folder, files, begin.Address);
         var state = found?.Reading == begin.Reading && found?.Shift == begin.Shift ? found : begin;
         state._path = PathOf(folder, files);
-        Directory.CreateDirectory(folder);
+        ImportFiles.Write(folder, option: null, () => Directory.CreateDirectory(folder));
         if (ReferenceEquals(state, begin))
         {
             File.Delete(state.RejectedPath);
@@ -49,17 +50,14 @@ internal sealed record ImportState
         return state;
     }
 
-    public void Save()
-    {
-        File.WriteAllText(_path + ".new", JsonSerializer.Serialize(this, _indented));
-        File.Move(_path + ".new", _path, overwrite: true);
-    }
+    public void Save() => ImportFiles.Replace(_path, file => JsonSerializer.Serialize(file, this, _indented));
 
     /// <summary>Remembers rows that the server refused.</summary>
     public void Reject(int batch, IEnumerable<(SourceRow Row, string Reason)> rows)
     {
-        File.AppendAllLines(RejectedPath, rows.Select(row => string.Create(
-            CultureInfo.InvariantCulture, $"{batch}\t{row.Row.Table}\t{row.Row.Line}\t{row.Reason}")));
+        var lines = rows.Select(row => string.Create(
+            CultureInfo.InvariantCulture, $"{batch}\t{row.Row.Table}\t{row.Row.Line}\t{row.Reason}\n"));
+        ImportFiles.Append(RejectedPath, Encoding.UTF8.GetBytes(string.Concat(lines)));
     }
 
     /// <summary>Rows that the server refused in finished batches.</summary>

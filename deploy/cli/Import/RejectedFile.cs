@@ -47,22 +47,13 @@ internal static class RejectedFile
     /// <param name="reasons">Reasons by line.</param>
     public static void Write(string path, MappedTable table, IReadOnlyDictionary<int, string> reasons)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
-        var options = new FileStreamOptions
-        {
-            Mode = FileMode.Create,
-            Access = FileAccess.Write,
-            // The rows name customers.
-            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-        };
-        // Spreadsheets take a file without a mark for one in the machine's old code page.
-        using (var file = new StreamWriter(path + ".new", new UTF8Encoding(true), options))
-        {
-            WriteRows(file, table, reasons);
-        }
-
         // Somebody may name the very file that is read.
-        File.Move(path + ".new", path, overwrite: true);
+        ImportFiles.Replace(path, content =>
+        {
+            // Spreadsheets take a file without a mark for one in the machine's old code page.
+            using var file = new StreamWriter(content, new UTF8Encoding(true));
+            WriteRows(file, table, reasons);
+        }, "--rejected");
     }
 
     private static void WriteRows(

@@ -9,11 +9,8 @@ internal static class SavedShop
 {
     private const string FileName = "shop.json";
 
-    public static void Save(string folder, ImportedShop shop)
-    {
-        Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, FileName), JsonSerializer.Serialize(shop));
-    }
+    public static void Save(string folder, ImportedShop shop) =>
+        ImportFiles.Replace(Path.Combine(folder, FileName), file => JsonSerializer.Serialize(file, shop));
 
     /// <returns>Null if none was loaded.</returns>
     public static ImportedShop? Load(string folder)

@@ -30,9 +30,7 @@ internal sealed class SentOrders(string folder, string address)
             .ToArray();
         if (pairs.Length > 0)
         {
-            Directory.CreateDirectory(folder);
-            using var file = new FileStream(_path, FileMode.Append);
-            file.Write(pairs);
+            ImportFiles.Append(_path, pairs);
         }
     }
 

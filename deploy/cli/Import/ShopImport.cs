@@ -77,8 +77,8 @@ internal sealed class ShopImport(
             history.Rejected.Add(row.Table, row.Line, reason);
         }
 
-        state.Complete();
         SaveShop(history);
+        state.Complete();
         return ImportReport.Of(string.Join(", ", files.Select(Path.GetFileName)), history, shopCurrency) with
         {
             DryRun = false,

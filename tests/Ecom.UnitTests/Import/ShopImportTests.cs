@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Ecom.Cli.Import;
+using Ecom.Cli.Infrastructure;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Ecom.UnitTests.Import;
@@ -48,6 +49,20 @@ public sealed class ShopImportTests : IDisposable
         Assert.True(report.AddsUp);
         Assert.True(report.IsGood);
         Assert.Equal(["sent", "shop.json"], Directory.GetFiles(States).Select(Path.GetFileName).Order());
+    }
+
+    [Fact]
+    public async Task An_import_that_a_full_disk_stopped_goes_on_once_there_is_room()
+    {
+        var file = Orders(10);
+        Directory.CreateDirectory(States);
+        File.CreateSymbolicLink(Path.Combine(States, "shop.json.new"), FullDiskTests.Full);
+        await Assert.ThrowsAsync<SetupException>(() => ImportAsync(file));
+
+        var report = await ImportAsync(file);
+
+        Assert.Equal((1, 10, 0), (report.ResumedBatches, report.Tally.AcceptedEvents, report.Tally.DuplicateEvents));
+        Assert.NotNull(SavedShop.Load(States));
     }
 
     [Fact]
