@@ -63,6 +63,11 @@ internal static class ImportCommand
         Description = "For a demonstration: moves all dates by whole weeks, so that the last is recent.",
     };
 
+    private static readonly Option<bool> _noTraining = new("--no-training")
+    {
+        Description = "Ends when all is sent, without training first models: use it while more files are to come.",
+    };
+
     private static readonly Option<string?> _rejected = new("--rejected")
     {
         Description = "File for rows that cannot be taken; with several files a folder. Else .local/imports.",
@@ -87,7 +92,7 @@ internal static class ImportCommand
             "Loads a shop's exports: says what it understood, asks, and sends. Run it again to resume it.")
         {
             _files, _dryRun, _yes, _map, _saveMap, _dates, _decimal, _encoding, _timeZone, _currency, _moveToPresent,
-            _rejected, _json, _url, _key, OnlineRetail(),
+            _noTraining, _rejected, _json, _url, _key, OnlineRetail(),
         };
         command.SetAction(RunAsync);
         return command;
@@ -126,10 +131,14 @@ internal static class ImportCommand
             report = await TransferDisplay.RunAsync(silent: false, progress =>
                 import.SendAsync(files, history, target!.Address, shop.Currency, progress, cancellation));
             TransferDisplay.Show(report, json: false);
-            await ShowUsesAsync(target!, cancellation);
         }
 
         WriteFiles(parsed, history, report);
+        if (!report.DryRun)
+        {
+            await AfterImport.RunAsync(target!, IsHere(parsed) && !parsed.GetValue(_noTraining), cancellation);
+        }
+
         return (isDry || !report.DryRun) && report.IsGood ? 0 : 1;
     }
 
@@ -159,17 +168,6 @@ internal static class ImportCommand
         catch (SetupException) when (isDry)
         {
             return null;
-        }
-    }
-
-    private static async Task ShowUsesAsync(IngestionTarget target, CancellationToken cancellation)
-    {
-        if (await target.TryGetAsync("v1/summary", TimeSpan.FromSeconds(10), cancellation) is { } summary)
-        {
-            foreach (var line in ReadyUses.Of(summary))
-            {
-                Terminal.Write(line);
-            }
         }
     }
 

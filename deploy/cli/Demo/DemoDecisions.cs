@@ -53,9 +53,8 @@ internal sealed class DemoDecisions(SystemClient client)
     {
         var champion = await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation);
         var answer = await client.GetAsync(service, path, cancellation);
-        return champion is not null
-            && answer is not null
-            && versionOf(answer)?.GetValue<int>() == champion["version"]?.GetValue<int>();
+        return champion is null
+            || (answer is not null && versionOf(answer)?.GetValue<int>() == champion["version"]?.GetValue<int>());
     }
 
     private async Task<bool> FinishedAsync(string service, string path, CancellationToken cancellation)

@@ -39,8 +39,9 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         var history = await LoadAsync(cancellation);
         await StepAsync("processing the history", report => new Backlog(client).DrainAsync(report, cancellation));
         string? noFraudModel = null;
+        var training = new DemoTraining(client, "demo");
         await StepAsync("training", async report =>
-            noFraudModel = (await new DemoTraining(client).RunAsync(_models, report, cancellation))[FraudModel]);
+            noFraudModel = (await training.RunAsync(_models, report, cancellation))[FraudModel]);
         var onTop = await SendOnTopAsync(cancellation);
         await StepAsync("deciding", async report =>
         {

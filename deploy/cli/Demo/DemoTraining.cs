@@ -4,7 +4,7 @@ using Ecom.Cli.Infrastructure;
 namespace Ecom.Cli.Demo;
 
 /// <summary>Trains models through the life cycle and waits for each run's end.</summary>
-internal sealed class DemoTraining(SystemClient client)
+internal sealed class DemoTraining(SystemClient client, string reason)
 {
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(500);
 
@@ -23,7 +23,7 @@ internal sealed class DemoTraining(SystemClient client)
             var started = await client.PostAsync(
                 "training",
                 "/v1/runs",
-                new { trainer = model.Trainer, options = model.Options ?? new { }, reason = "demo" },
+                new { trainer = model.Trainer, options = model.Options ?? new { }, reason },
                 cancellation);
             runs.Add(started!["runId"]!.GetValue<string>());
         }

@@ -27,7 +27,7 @@ internal sealed class ServedShop(SystemClient client, IngestionTarget target)
 
         if (!await IsServedAsync(cancellation))
         {
-            await new DemoTraining(client).RunAsync(_models, report, cancellation);
+            await new DemoTraining(client, "bench").RunAsync(_models, report, cancellation);
             report("waiting for the lists of every customer");
             while (!await IsServedAsync(cancellation))
             {

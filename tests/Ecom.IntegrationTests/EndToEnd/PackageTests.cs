@@ -61,6 +61,8 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         Say("sent a shop");
 
         using var client = new SystemClient(new InstanceDirectory(_instance));
+        await ImportAsync(client);
+        Say("imported and trained");
         await Eventually.ReadAsync(
             () => client.GetAsync("recommendation", "/v1/recommendations?placement=home&count=3", default),
             answer => answer!["items"]!.AsArray().Count == 3);
@@ -81,6 +83,26 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         Say("is down");
 
         void Say(string step) => output.WriteLine($"{started.Elapsed.TotalSeconds,5:0.0} s: {step}");
+    }
+
+    // With no further step, what has enough data is served, and the rest says what it lacks.
+    private static async Task ImportAsync(SystemClient client)
+    {
+        var file = Path.Combine(_packages, "orders.csv");
+        await File.WriteAllLinesAsync(file,
+        [
+            "Order ID,Order Date,Customer ID,SKU,Quantity,Unit Price",
+            .. Enumerable.Range(0, 120).SelectMany(customer => Enumerable.Range(0, customer % 2 == 0 ? 1 : 5).Select(
+                order => $"o-{customer}-{order},{DateTime.UtcNow.AddDays(-2 - order - (customer % 7)):s},"
+                    + $"buyer-{customer},tea-{order},1,{(customer % 2 == 0 ? 3 : 40)}")),
+        ]);
+
+        var said = await EcomAsync("import", file, "--yes");
+
+        Assert.Matches("The shop can use now: .*forecasts.*segments", said);
+        Assert.Matches("fraud checks that learn: trainer fraud-trees: .*frauds are known", said);
+        Assert.Equal(1, (int?)(await client.GetAsync("profiling", "/v1/segments", default))!["modelVersion"]);
+        Assert.NotNull(await client.GetAsync("forecasting", "/v1/products/tea-0/forecast", default));
     }
 
     private static async Task<string> EcomAsync(params string[] arguments)

@@ -55,6 +55,25 @@ public sealed class ReadyUsesTests
     }
 
     [Fact]
+    public void After_training_what_has_a_champion_works_and_the_rest_says_why_not()
+    {
+        var summary = JsonSerializer.SerializeToNode(new { acceptedByKind = new { OrderPlaced = 1 } })!;
+        var trained = new Dictionary<string, string?> { ["blend"] = null, ["segments"] = null, ["purchases"] = "Few." };
+
+        var lines = ReadyUses.Of(summary, trained).ToArray();
+
+        Assert.Equal(trained.Keys, ReadyUses.ModelsFor(summary).Select(wanted => wanted.Trainer));
+        Assert.EndsWith("rules, forecasts, personal recommendations, segments.", lines[0], StringComparison.Ordinal);
+        Assert.Contains("  predictions of customers: trainer purchases: Few.", lines);
+    }
+
+    [Fact]
+    public void Each_trainer_is_named_with_its_own_model() => Assert.All(
+        ReadyUses.ModelsFor(
+            JsonSerializer.SerializeToNode(new { acceptedByKind = new { OrderPlaced = 1, PaymentAttempted = 1 } })!),
+        wanted => Assert.Equal(TrainerCatalogue.Find(wanted.Trainer)!.Model, wanted.Model));
+
+    [Fact]
     public void Times_and_amounts_are_the_defaults_of_the_services()
     {
         Assert.Matches(

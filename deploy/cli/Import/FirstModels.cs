@@ -1,0 +1,78 @@
+using Ecom.Cli.Demo;
+using Ecom.Cli.Infrastructure;
+
+namespace Ecom.Cli.Import;
+
+/// <summary>
+/// Takes a shop from an imported history to decisions: trains the models that have no champion yet, and waits until the
+/// services have made their lists, segments and forecasts. Champions are retrained by training's own schedule.
+/// </summary>
+internal sealed class FirstModels(SystemClient client)
+{
+    private static readonly TimeSpan _longestStandstill = TimeSpan.FromMinutes(2);
+
+    /// <returns>By trainer, why its model has no champion; null if it has one.</returns>
+    /// <exception cref="SetupException">A service does not answer, or does not get on.</exception>
+    public async Task<IReadOnlyDictionary<string, string?>> TrainAsync(
+        IReadOnlyList<(string Trainer, string Model)> wanted, Action<string> report, CancellationToken cancellation)
+    {
+        var missing = new List<DemoModel>();
+        foreach (var (trainer, model) in wanted)
+        {
+            if (await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation) is null)
+            {
+                missing.Add(new DemoModel(trainer, MustSucceed: false));
+            }
+        }
+
+        await DrainAsync(report, cancellation);
+        var errors = await new DemoTraining(client, "import").RunAsync(missing, report, cancellation);
+        await new DemoDecisions(client).PrepareAsync(report, cancellation);
+        var reasons = new Dictionary<string, string?>();
+        foreach (var (trainer, model) in wanted)
+        {
+            reasons[trainer] = errors.GetValueOrDefault(trainer) ?? await WhyNoChampionAsync(model, cancellation);
+        }
+
+        return reasons;
+    }
+
+    // A large history may take hours; a service that is down takes for ever.
+    private async Task DrainAsync(Action<string> report, CancellationToken cancellation)
+    {
+        using var standstill = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        standstill.CancelAfter(_longestStandstill);
+        string? last = null;
+        try
+        {
+            await new Backlog(client).DrainAsync(Report, standstill.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw new SetupException("The services do not get on with the history. See ./ecom status and errors.");
+        }
+
+        void Report(string left)
+        {
+            if (left != last)
+            {
+                standstill.CancelAfter(_longestStandstill);
+                report(last = left);
+            }
+        }
+    }
+
+    private async Task<string?> WhyNoChampionAsync(string model, CancellationToken cancellation)
+    {
+        var path = $"/v1/models/{model}";
+        if (await client.GetAsync("training", $"{path}/champion", cancellation) is not null)
+        {
+            return null;
+        }
+
+        var refused = await client.GetAsync("training", $"{path}/challenger", cancellation) is { } challenger
+            ? await client.GetAsync("training", $"{path}/versions/{challenger["version"]}", cancellation)
+            : null;
+        return refused?["verdict"]?.ToString() ?? "No version was promoted.";
+    }
+}
