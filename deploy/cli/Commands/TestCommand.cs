@@ -92,6 +92,11 @@ internal static class TestCommand
             "--logger", $"trx;LogFileName={project}.trx", "--results-directory", results,
             "--blame-hang-timeout", "10m", "--blame-hang-dump-type", "none",
             .. selection.FilterOf(project) is { } filter ? ["--filter", filter] : Array.Empty<string>(),
+
+            // Some unit tests wait for a timer or for each other: one more than there are cores keeps those busy.
+            .. project == UnitTests
+                ? ["--", $"xUnit.MaxParallelThreads={Environment.ProcessorCount + 1}"]
+                : Array.Empty<string>(),
         ]);
 
         // 64 MB, in hexadecimal: many services in one process make new objects fast, and by default .NET collects them

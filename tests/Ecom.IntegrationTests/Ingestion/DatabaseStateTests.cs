@@ -274,7 +274,9 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
 
             await ExecuteAsync($"alter table {QuotedTable} set tablespace pg_default");
             await ExecuteAsync($"drop tablespace if exists {TableSpace}");
-            await TryRunAsync("umount", path);
+
+            // Idle sessions of the server may still have a file open there.
+            await TryRunAsync("umount", "--lazy", path);
             Directory.Delete(path);
         }
 
