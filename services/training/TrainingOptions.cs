@@ -31,8 +31,14 @@ internal sealed class TrainingOptions
     public int MemoryLimitMegabytes { get; init; } = 2_048;
 
     /// <summary>The smaller of the limit and what the machine or container has, in MiB.</summary>
-    public int MemoryLimit => (int)Math.Min(
-        MemoryLimitMegabytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 1_048_576);
+    public int MemoryLimit => (int)Math.Min(MemoryLimitMegabytes, MachineMegabytes);
+
+    /// <summary>Runs of different models that a replica works on at the same time. Default 2.</summary>
+    [Range(1, 16)]
+    public int RunsAtOnce { get; init; } = 2;
+
+    /// <summary>As many of them as half the memory of the machine or container holds, and at least one.</summary>
+    public int RunsThatFit => (int)Math.Clamp(MachineMegabytes / 2 / MemoryLimitMegabytes, 1, RunsAtOnce);
 
     /// <summary>
     /// Folder of libtorch's files, for the deep models. Default null: <c>torch</c> next to the program, else where the
@@ -100,6 +106,8 @@ internal sealed class TrainingOptions
     /// <summary>Metrics that are errors. Default brier, logLoss, ece, top2%error, mae, rmse, mape, wape.</summary>
     public IReadOnlyList<string> LowerIsBetter { get; init; } =
         ["brier", "logLoss", "ece", "top2%error", "mae", "rmse", "mape", "wape"];
+
+    private static long MachineMegabytes => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 1_048_576;
 }
 
 /// <summary>Section <c>Storage</c> of the configuration.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Jobs;
@@ -7,8 +8,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Training.Jobs;
 
 /// <summary>
-/// Looks for queued runs, one at a time a replica and one at a time a model: a model's runs are compared with its
-/// champion, so they must not overtake one another.
+/// Looks for queued runs, a few at a time in a replica and one at a time for a model: a model's runs are compared with
+/// its champion, so they must not overtake one another.
 /// </summary>
 /// <remarks>
 /// Whoever holds the lease <c>train:&lt;model&gt;</c> owns that model's running run. It expires when its holder dies;
@@ -22,7 +23,13 @@ internal sealed partial class RunQueue(
     IOptions<TrainingOptions> options,
     ILogger<RunQueue> logger) : BackgroundService
 {
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    // A lease keeps other replicas from a model, but not this one.
+    private readonly ConcurrentDictionary<string, bool> _taken = new();
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Task.WhenAll(Enumerable.Range(0, options.Value.RunsThatFit).Select(_ => WorkAsync(stoppingToken)));
+
+    private async Task WorkAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(options.Value.PollInterval);
         while (!stoppingToken.IsCancellationRequested)
@@ -51,22 +58,41 @@ internal sealed partial class RunQueue(
     {
         foreach (var model in await runs.ListModelsWithWorkAsync(stopping))
         {
-            await using var lease = await leases.TryAcquireAsync(
-                $"train:{model}", options.Value.LeaseDuration, stopping);
-            if (lease is null || await runs.ClaimAsync(model, identity.Instance, stopping) is not { } run)
+            if (!_taken.TryAdd(model, true))
             {
                 continue;
             }
 
-            using var span = Telemetry.Source.StartActivity("train model", ActivityKind.Internal, run.TraceParent);
-            span?.SetTag("ecom.model", run.Model);
-            span?.SetTag("ecom.trainer", run.Trainer);
-            span?.SetTag("ecom.training.run", run.RunId);
-            await execution.RunAsync(run, lease.Lost, stopping);
-            return true;
+            try
+            {
+                if (await TryRunAsync(model, stopping))
+                {
+                    return true;
+                }
+            }
+            finally
+            {
+                _taken.TryRemove(model, out _);
+            }
         }
 
         return false;
+    }
+
+    private async Task<bool> TryRunAsync(string model, CancellationToken stopping)
+    {
+        await using var lease = await leases.TryAcquireAsync($"train:{model}", options.Value.LeaseDuration, stopping);
+        if (lease is null || await runs.ClaimAsync(model, identity.Instance, stopping) is not { } run)
+        {
+            return false;
+        }
+
+        using var span = Telemetry.Source.StartActivity("train model", ActivityKind.Internal, run.TraceParent);
+        span?.SetTag("ecom.model", run.Model);
+        span?.SetTag("ecom.trainer", run.Trainer);
+        span?.SetTag("ecom.training.run", run.RunId);
+        await execution.RunAsync(run, lease.Lost, stopping);
+        return true;
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Looking for runs failed, trying again")]

@@ -80,6 +80,25 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(HttpStatusCode.Conflict, late.StatusCode);
     }
 
+    [Theory]
+    [InlineData(256, "running")]
+    [InlineData(1_048_576, "queued")]
+    public async Task A_long_run_holds_up_its_own_model_and_others_only_if_memory_is_short(int megabytes, string state)
+    {
+        await using var training = await TrainingFixture.StartAsync(
+            backends, ("Training:MemoryLimitMegabytes", $"{megabytes}"), ("Training:PollInterval", "00:00:00.05"));
+        training.Interactions = null;
+        var first = await training.StartRunAsync("popularity");
+        var sameModel = await training.StartRunAsync("item-knn");
+        var otherModel = await training.StartRunAsync("ratings");
+
+        await Eventually.BeTrueAsync(() => Task.FromResult(ChildOf(first) is not null && training.KeySeen is not null));
+
+        await training.WaitForAsync(otherModel, state);
+        Assert.Equal("queued", (await training.GetAsync($"/v1/runs/{sameModel}")).GetProperty("state").GetString());
+        Assert.Equal(1, (await training.GetAsync($"/v1/runs/{first}")).GetProperty("attempt").GetInt32());
+    }
+
     [Fact]
     public async Task A_dead_owners_run_is_taken_over_when_its_lease_expires()
     {

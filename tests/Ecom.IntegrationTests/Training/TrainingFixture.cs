@@ -157,6 +157,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
         _featureStore = WebApplication.CreateSlimBuilder().Build();
         _featureStore.Urls.Add("http://127.0.0.1:0");
         _featureStore.MapGet("/v1/history/interactions", AnswerAsync);
+        _featureStore.MapGet("/v1/history/ratings", AnswerAsync);
         _featureStore.MapGet("/v1/history/orders", () => Results.Bytes(Orders, "application/x-ndjson"));
         _featureStore.MapGet(
             "/v1/history/visits", () => Results.Bytes(Array.Empty<byte>(), "application/x-ndjson"));
