@@ -12,7 +12,6 @@ internal sealed class InstanceDirectory
     private static readonly string[] _purged =
     [
         "config", "imports", "logs", "secrets", "services", "storage", "state.json", "servers.json", "settings.json",
-        "build.stamp",
     ];
 
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
