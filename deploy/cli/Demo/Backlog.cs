@@ -9,6 +9,9 @@ internal sealed class Backlog(SystemClient client)
     private const int QuietReads = 3;
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(700);
 
+    // A message is in no count only for the moment in which it passes from one place to the next.
+    private static readonly TimeSpan _quietInterval = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Waits until everything that was accepted is processed.</summary>
     /// <param name="report">Called with what is left, every few seconds.</param>
     /// <param name="cancellation">Stops waiting.</param>
@@ -29,12 +32,12 @@ internal sealed class Backlog(SystemClient client)
                 report($"{left:N0} messages are under way");
             }
 
-            await Task.Delay(_interval, cancellation);
+            await Task.Delay(left == 0 ? _quietInterval : _interval, cancellation);
         }
     }
 
     /// <summary>
-    /// Messages in outboxes, queues, and put aside to be tried again; what failed for good does not count.
+    /// Messages in outboxes, queues and consumers, and put aside to be tried again; not those that failed for good.
     /// </summary>
     public async Task<long> CountAsync(CancellationToken cancellation)
     {

@@ -36,6 +36,7 @@ public static class MessagingExtensions
         });
         builder.Services.AddSingleton<Broker>();
         builder.Services.AddSingleton<BrokerWait>();
+        builder.Services.AddSingleton<HeldMessages>();
         builder.Services.AddSingleton<Unbundling>();
         builder.Services.AddMassTransit(bus => AddConsumers(bus, types));
         if (types.Length > 0)
@@ -85,7 +86,7 @@ public static class MessagingExtensions
         bus.AddConfigureEndpointsCallback((context, name, endpoint) => Configure(endpoint, name, types, context));
         bus.UsingRabbitMq((context, broker) =>
         {
-            broker.ConfigureJsonSerializerOptions(EnvelopeConverter.AddTo);
+            broker.AddDeserializer(new EnvelopeReader(), isDefault: true);
             var address = BrokerAddress(context.GetRequiredService<IConfiguration>());
             var wait = context.GetRequiredService<BrokerWait>();
             broker.Host(address, host => host.OnRefreshConnectionFactory = _ => wait.UntilListeningAsync(address));
@@ -110,6 +111,7 @@ public static class MessagingExtensions
             retry.Intervals([.. options.Retries]);
         });
         endpoint.UseFailedMessages(services.GetRequiredService<FailedMessages>());
+        services.GetRequiredService<HeldMessages>().AddTo(endpoint, name);
         if (gathered is { InBundles: true })
         {
             services.GetRequiredService<Unbundling>().AddTo(endpoint, name, consumer!);

@@ -1,4 +1,3 @@
-using Ecom.ServiceDefaults.Messaging.Bundles;
 using Ecom.ServiceDefaults.Messaging.Failures;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using RabbitMQ.Client.Exceptions;
@@ -10,7 +9,7 @@ namespace Ecom.ServiceDefaults.Messaging;
 /// behind it. Shows depth, consumers and failed messages of each, and what waits in the delay queues to be tried again.
 /// </summary>
 internal sealed class QueueCheck(
-    Broker broker, ConsumerQueues queues, FailureQueues failures, ParkedCounts parked, Unbundling bundles)
+    Broker broker, ConsumerQueues queues, FailureQueues failures, ParkedCounts parked, HeldMessages held)
     : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(
@@ -36,7 +35,7 @@ internal sealed class QueueCheck(
             var errors = await broker.ReadQueueAsync(FailureQueues.ErrorsOf(name), cancellation);
             data[name] = new
             {
-                messages = (queue?.Messages ?? 0) + bundles.HeldOf(name),
+                messages = (queue?.Messages ?? 0) + held.Of(name),
                 consumers = queue?.Consumers ?? 0,
                 errors = parked.Of(name) + (errors?.Messages ?? 0),
             };

@@ -97,7 +97,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task Messages_in_bundles_count_as_waiting_and_any_other_routing_key_gets_through()
+    public async Task Messages_being_consumed_count_as_waiting_and_any_other_routing_key_gets_through()
     {
         using var client = _service.CreateClient();
         await AwaitSieveAsync();
@@ -107,12 +107,14 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
             await connection.ExecuteAsync("lock order_lines in share mode");
             await PublishAsync("order", 30);
             await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 30);
+            await PublishAsync("single", 1);
+            await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 31);
         }
 
         await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 0);
         await _service.Services.GetRequiredService<IBus>().Publish(
             Order("own"), context => context.SetRoutingKey("orders.europe"));
-        await AwaitOrdersAsync(31);
+        await AwaitOrdersAsync(32);
     }
 
     [Fact]
@@ -132,7 +134,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
 
             await _service.Services.GetRequiredService<IBus>().Publish(Order("single"));
             await PublishAsync("behind", 4);
-            await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 32);
+            await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 33);
             Assert.DoesNotContain(1, _deliveries.Sizes);
         }
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Reflection;
 using System.Text.Json;
@@ -25,17 +24,12 @@ internal sealed partial class Unbundling(
     private static readonly Counter<long> _unbundled = _meter.CreateCounter<long>(
         "ecom.messages.unbundled", "{message}", "Messages that were consumed from bundles.");
 
-    private readonly ConcurrentDictionary<string, int> _held = [];
-
-    /// <summary>Messages of a queue that came in bundles and are not done: the broker no longer counts them.</summary>
-    public int HeldOf(string queue) => _held.GetValueOrDefault(queue);
-
     /// <summary>Lets a queue take bundles of what its consumer consumes.</summary>
     public void AddTo(IReceiveEndpointConfigurator endpoint, string queue, Type consumer)
     {
         var places = new SemaphoreSlim(BundlesAtOnce);
         endpoint.AddPrePipeSpecification(new InlineFilterPipeSpecification<ConsumeContext>(
-            (delivery, next) => TakeTurnAsync(delivery, next, queue, places)));
+            (delivery, next) => TakeTurnAsync(delivery, next, places)));
         var message = consumer.GetInterface(typeof(IConsumer<>).Name)!.GenericTypeArguments[0];
         typeof(Unbundling).GetMethod(nameof(Add), BindingFlags.Instance | BindingFlags.NonPublic)!
             .MakeGenericMethod(consumer, message)
@@ -58,30 +52,23 @@ internal sealed partial class Unbundling(
 
     // A single message takes no place, but does not pass the bundles that wait for one: fraud judges a payment by
     // those before it.
-    private async Task TakeTurnAsync(
-        ConsumeContext delivery, IPipe<ConsumeContext> next, string queue, SemaphoreSlim places)
+    private static async Task TakeTurnAsync(ConsumeContext delivery, IPipe<ConsumeContext> next, SemaphoreSlim places)
     {
-        var size = delivery.ReceiveContext.TransportHeaders.Get<int>(BundleRoute.SizeHeader) ?? 0;
-        var isPlaced = false;
-        _held.AddOrUpdate(queue, size, (_, held) => held + size);
+        await places.WaitAsync(delivery.CancellationToken);
+        if (delivery.ReceiveContext.TransportHeaders.Get<int>(BundleRoute.SizeHeader) is null)
+        {
+            places.Release();
+            await next.Send(delivery);
+            return;
+        }
+
         try
         {
-            await places.WaitAsync(delivery.CancellationToken);
-            isPlaced = size > 0;
-            if (!isPlaced)
-            {
-                places.Release();
-            }
-
             await next.Send(delivery);
         }
         finally
         {
-            _held.AddOrUpdate(queue, 0, (_, held) => held - size);
-            if (isPlaced)
-            {
-                places.Release();
-            }
+            places.Release();
         }
     }
 

@@ -1,0 +1,34 @@
+using System.Collections.Concurrent;
+using Ecom.ServiceDefaults.Messaging.Bundles;
+using MassTransit;
+using MassTransit.Configuration;
+
+namespace Ecom.ServiceDefaults.Messaging;
+
+/// <summary>Messages that were delivered to this replica and are not done: the broker no longer counts them.</summary>
+internal sealed class HeldMessages
+{
+    private readonly ConcurrentDictionary<string, int> _held = [];
+
+    /// <summary>How many a queue has; a bundle counts as its messages.</summary>
+    public int Of(string queue) => _held.GetValueOrDefault(queue);
+
+    /// <summary>Counts the deliveries of a queue.</summary>
+    public void AddTo(IReceiveEndpointConfigurator endpoint, string queue) =>
+        endpoint.AddPrePipeSpecification(new InlineFilterPipeSpecification<ConsumeContext>(async (delivery, next) =>
+        {
+            var size = delivery.ReceiveContext.TransportHeaders.Get<int>(BundleRoute.SizeHeader) ?? 1;
+            Add(queue, size);
+            try
+            {
+                await next.Send(delivery);
+            }
+            finally
+            {
+                Add(queue, -size);
+            }
+        }));
+
+    private void Add(string queue, int messages) =>
+        _held.AddOrUpdate(queue, static (_, more) => more, static (_, held, more) => held + more, messages);
+}
