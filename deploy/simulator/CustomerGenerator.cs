@@ -32,7 +32,7 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
         "Mozilla/5.0 (X11; Linux x86_64; rv:143.0) Gecko/20100101 Firefox/143.0",
     ];
 
-    public Customer Registered(int index)
+    public Customer Registered(int index, string prefix)
     {
         var dice = new Dice(seed, "customer", index);
         var kind = dice.Uniform() switch
@@ -43,7 +43,7 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
             < 0.80 => CustomerKind.New,
             _ => CustomerKind.Churned,
         };
-        return Person(dice, $"c-{index + 1:00000}", kind, Rate(kind) * dice.LogNormal(1, 0.3));
+        return Person(dice, $"{prefix}-{index + 1:00000}", kind, Rate(kind) * dice.LogNormal(1, 0.3));
     }
 
     /// <summary>A customer of an imported shop: registered long ago, never churned.</summary>

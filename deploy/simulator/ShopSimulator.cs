@@ -32,7 +32,7 @@ public static class ShopSimulator
         var customers = new List<Customer>();
         for (var i = 0; i < options.Customers; i++)
         {
-            customers.Add(world.People.Registered(i));
+            customers.Add(world.People.Registered(i, options.CustomerPrefix));
         }
 
         // One stranger for two customers: looks, and never says who it is.

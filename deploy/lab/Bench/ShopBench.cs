@@ -60,9 +60,11 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
 
     private static ShopHistory NewShop(int customers)
     {
-        var now = TimeProvider.System.GetUtcNow();
+        // Customers of its own: with those of earlier runs, each would soon have hundreds of devices and cards.
+        var seed = RandomNumberGenerator.GetInt32(int.MaxValue);
         return ShopSimulator.Generate(
-            new ShopOptions { Seed = RandomNumberGenerator.GetInt32(int.MaxValue), Customers = customers }, now);
+            new ShopOptions { Seed = seed, Customers = customers, CustomerPrefix = $"c{seed:x}" },
+            TimeProvider.System.GetUtcNow());
     }
 
     private static Dictionary<string, IReadOnlyDictionary<string, double>> ByProcess(
