@@ -173,6 +173,17 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     public IReadOnlyDictionary<string, string> Fields() =>
         StateCodec.Fields(this).ToDictionary(field => field.Name, field => field.Value, StringComparer.Ordinal);
 
+    /// <summary>Drops what no read from an instant on can reach, as if the entity had an event then.</summary>
+    public void AgeTo(DateTimeOffset now)
+    {
+        SeeAt(now.ToUnixTimeMilliseconds());
+        Prune();
+        for (var slot = 0; slot < _partials.Length; slot++)
+        {
+            _partials[slot]?.ForgetBefore(NewestMs - set.RetentionOf(kind, slot).MembersMs);
+        }
+    }
+
     internal Partial? PartialAt(int slot) => _partials[slot];
 
     internal Partial PartialOf(int slot) => _partials[slot] ??= new Partial();

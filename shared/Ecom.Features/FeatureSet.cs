@@ -28,6 +28,7 @@ public sealed partial class FeatureSet
     private readonly Feature[][] _features;
     private readonly TileLevel[][][] _levels;
     private readonly Retention[][] _retentions;
+    private readonly long[] _reachesMs;
     private readonly string[] _retentionTexts;
     private readonly byte[][][] _names;
     private readonly List<int>?[,] _slotsOf = new List<int>[_kinds.Length, Enum.GetValues<ShopEventKind>().Length];
@@ -48,6 +49,7 @@ public sealed partial class FeatureSet
         _features = [.. _definitions.Select(FeaturesOf)];
         _levels = [.. _definitions.Select(group => group.Select(LevelsOf).ToArray())];
         _retentions = [.. _definitions.Select(group => group.Select(Retention.Of).ToArray())];
+        _reachesMs = [.. _retentions.Select(group => group.Select(kept => kept.ReachMs).DefaultIfEmpty().Max())];
         _retentionTexts = [.. _definitions.Zip(_retentions, Retention.Encode)];
         _names = [.. _definitions.Select(group => group.Select(d => Encoding.UTF8.GetBytes(d.Name)).ToArray())];
         foreach (var name in _kinds.Where(kind => kind == Defining(kind)).SelectMany(kind => _features[(int)kind])
@@ -89,10 +91,16 @@ public sealed partial class FeatureSet
 
     /// <summary>What several messages add together, entity by entity.</summary>
     /// <param name="messages">Ids, each once, and events. They must not change afterwards.</param>
+    /// <param name="readFrom">
+    /// The earliest instant that will be read, if there is one. An event then leaves out the entities none of whose
+    /// windows reach back to it: the sessions of last year, for example.
+    /// </param>
     /// <returns>As for one message.</returns>
-    public IReadOnlyList<EntityDelta> Fold(IReadOnlyList<KeyValuePair<Guid, IReadOnlyList<ShopEvent>>> messages)
+    public IReadOnlyList<EntityDelta> Fold(
+        IReadOnlyList<KeyValuePair<Guid, IReadOnlyList<ShopEvent>>> messages, DateTimeOffset? readFrom = null)
     {
         ArgumentNullException.ThrowIfNull(messages);
+        var readFromMs = readFrom?.ToUnixTimeMilliseconds();
         var folds = new Dictionary<EntityKey, (EntityState State, List<Guid> Messages)>();
         foreach (var (message, events) in messages)
         {
@@ -100,6 +108,11 @@ public sealed partial class FeatureSet
             {
                 foreach (var entity in Touched(shopEvent))
                 {
+                    if (readFromMs - shopEvent.AtMs > _reachesMs[(int)entity.Kind] && !Links(entity.Kind, shopEvent))
+                    {
+                        continue;
+                    }
+
                     if (!folds.TryGetValue(entity, out var fold))
                     {
                         folds[entity] = fold = (new EntityState(this, entity.Kind), []);
@@ -116,7 +129,7 @@ public sealed partial class FeatureSet
 
         // Once for all entities: of messages that come again, as after a restart, each entity wants its own.
         var apart = new Lazy<ILookup<EntityKey, EntityDelta>>(
-            () => messages.SelectMany(message => Fold([message])).ToLookup(delta => delta.Entity));
+            () => messages.SelectMany(message => Fold([message], readFrom)).ToLookup(delta => delta.Entity));
         return
         [
             .. folds.OrderBy(pair => pair.Key.Kind).ThenBy(pair => pair.Key.Id, StringComparer.Ordinal)

@@ -109,6 +109,13 @@ internal sealed class Partial
         }
     }
 
+    /// <summary>Drops the last value and the newest time, if they are of before an instant.</summary>
+    public void ForgetBefore(long oldestMs)
+    {
+        Newest = Newest?.AtMs < oldestMs ? null : Newest;
+        NewestMs = NewestMs < oldestMs ? null : NewestMs;
+    }
+
     /// <summary>The tiles of a window that hold something, in the order of time.</summary>
     public static TileMap<T>.Stretch Within<T>(
         TileMap<T> tiles, FeatureDefinition definition, TimeSpan window, long atMs)

@@ -11,6 +11,11 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
     /// <summary>The letters of tile levels in stored fields.</summary>
     public const string Letters = "mhdl";
 
+    /// <summary>The age from which nothing of an event is kept, milliseconds.</summary>
+    public long ReachMs => TilesMs.Index()
+        .Select(level => level.Item == 0 ? 0 : level.Item + Tiles.LengthMs((TileLevel)level.Index))
+        .Append(MembersMs).Max();
+
     public static Retention Of(FeatureDefinition definition)
     {
         var tiles = new long[Tiles.LevelCount];

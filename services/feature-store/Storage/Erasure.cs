@@ -74,7 +74,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         var wanted = ids.ToHashSet();
         await foreach (var message in EventHistory.MessagesOfAsync(connection, kind, ids, cancellation))
         {
-            var deltas = online.Set.Fold(message.MessageId, message.Events)
+            var deltas = online.FoldForNow([KeyValuePair.Create(message.MessageId, message.Events)])
                 .Where(delta => delta.Entity.Kind == kind && wanted.Contains(delta.Entity.Id));
             await online.ApplyAsync([.. deltas], cancellation);
         }

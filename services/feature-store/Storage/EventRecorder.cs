@@ -129,7 +129,7 @@ internal sealed class EventRecorder
         var all = messages.SelectMany(message => message.Events).ToArray();
         await LinkAsync(connection, all, cancellation);
         await _online.ApplyAsync(
-            _online.Set.Fold([.. messages.Select(m => KeyValuePair.Create(m.MessageId, m.Events))]), cancellation);
+            _online.FoldForNow([.. messages.Select(m => KeyValuePair.Create(m.MessageId, m.Events))]), cancellation);
         await transaction.CommitAsync(cancellation);
         foreach (var group in all.CountBy(shopEvent => shopEvent.Kind))
         {

@@ -21,7 +21,7 @@ internal sealed class GenerationWriter(NpgsqlDataSource database, EventRecorder 
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await WriterLock.ShareAsync(connection, cancellation);
         var kept = await recorder.WithoutErasedAsync(connection, messages, cancellation);
-        var deltas = online.Set.Fold([.. kept.Select(m => KeyValuePair.Create(m.MessageId, m.Events))]);
+        var deltas = online.FoldForNow([.. kept.Select(m => KeyValuePair.Create(m.MessageId, m.Events))]);
         foreach (var some in deltas.Chunk(EntitiesAtOnce))
         {
             await store.ApplyAsync(some, cancellation);

@@ -12,7 +12,7 @@ namespace Ecom.Features.Online;
 /// <param name="prefix">Start of every key, for example <c>feature-store</c>; one owner a prefix.</param>
 /// <param name="written">Numbers of the generations that are written, the active one first.</param>
 /// <param name="refresh">Makes sure before each write that <paramref name="written"/> is fresh.</param>
-/// <param name="clock">Stamps applied ids.</param>
+/// <param name="clock">Stamps applied ids, and tells what is past.</param>
 public sealed class OnlineFeatures(
     IConnectionMultiplexer redis,
     FeatureSet set,
@@ -38,6 +38,10 @@ public sealed class OnlineFeatures(
 
     /// <summary>The same definitions, and no generation that is read or written.</summary>
     public OnlineFeatures WithoutWriting() => new(redis, set, prefix, () => [], _ => ValueTask.CompletedTask, clock);
+
+    /// <summary>What messages add for an owner that reads only the present.</summary>
+    public IReadOnlyList<EntityDelta> FoldForNow(
+        IReadOnlyList<KeyValuePair<Guid, IReadOnlyList<ShopEvent>>> messages) => set.Fold(messages, clock.GetUtcNow());
 
     /// <summary>Adds deltas to the active generation and to the one that is being built.</summary>
     /// <exception cref="RedisException">Redis failed. Some deltas may be in; applying all again adds the
@@ -79,6 +83,7 @@ public sealed class OnlineFeatures(
     }
 
     /// <summary>Compares the stored states of two generations, bit for bit. Nobody may write meanwhile.</summary>
+    /// <remarks>What no read can reach any more does not count: it may have expired in one of them.</remarks>
     /// <param name="one">A generation.</param>
     /// <param name="other">Another one.</param>
     /// <param name="limit">How many entities of each are looked at, in no stated order.</param>
@@ -101,7 +106,7 @@ public sealed class OnlineFeatures(
         {
             var left = await StoredAsync(one, page);
             var right = await StoredAsync(other, page);
-            differing.AddRange(page.Where((_, i) => !SameFields(left[i], right[i])));
+            differing.AddRange(page.Where((_, i) => !SameFields(left[i], right[i], clock.GetUtcNow())));
         }
 
         return (entities.Count, differing);
@@ -120,8 +125,10 @@ public sealed class OnlineFeatures(
         }
     }
 
-    private static bool SameFields(EntityState left, EntityState right)
+    private static bool SameFields(EntityState left, EntityState right, DateTimeOffset now)
     {
+        left.AgeTo(now);
+        right.AgeTo(now);
         var (one, other) = (left.Fields(), right.Fields());
         return one.Count == other.Count
             && one.All(field => other.TryGetValue(field.Key, out var value) && value == field.Value);

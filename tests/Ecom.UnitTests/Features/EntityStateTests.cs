@@ -39,6 +39,31 @@ public sealed class EntityStateTests
     }
 
     [Fact]
+    public void Events_that_no_window_reaches_are_left_out_and_no_later_read_misses_them()
+    {
+        var leftOut = 0;
+        Gen.Select(_event.Array[1, 30], Gen.Int[0, 60 * 24 * 460], Gen.Int[0, 60 * 48]).Sample((events, now, later) =>
+        {
+            var from = Given.Noon.AddMinutes(now);
+            events = [.. events.Where(one => one.AtMs <= from.ToUnixTimeMilliseconds())];
+            var (all, some) = (Given.StateOf(_set, events), new EntityState(_set, EntityKind.Customer));
+            foreach (var one in events)
+            {
+                var deltas = _set.Fold([KeyValuePair.Create(Guid.NewGuid(), (IReadOnlyList<ShopEvent>)[one])], from);
+                Interlocked.Add(ref leftOut, 1 - deltas.Sum(some.Apply));
+            }
+
+            Assert.Equal(all.Read(from.AddMinutes(later)), some.Read(from.AddMinutes(later)));
+            var read = all.Read(from);
+            all.AgeTo(from);
+            some.AgeTo(from);
+            Assert.Equal(read, all.Read(from));
+            Assert.Equal(all.Fields(), some.Fields());
+        });
+        Assert.True(leftOut > 0);
+    }
+
+    [Fact]
     public void An_empty_state_gives_the_defaults_and_says_so()
     {
         var values = new EntityState(_set, EntityKind.Customer).Read(Given.Noon);

@@ -1,0 +1,33 @@
+using Ecom.Contracts.Behaviour;
+using Ecom.Features;
+using Ecom.Features.Online;
+using Ecom.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace Ecom.IntegrationTests.FeatureStore;
+
+public sealed class OldEventTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
+{
+    private static readonly DateTimeOffset _now = FeatureStoreFixture.Now;
+
+    [Fact]
+    public async Task A_session_of_long_ago_takes_no_room_and_is_no_difference_where_it_has_expired()
+    {
+        var online = fixture.First.Services.GetRequiredService<OnlineFeatures>();
+        var viewed = ShopMessages.Viewed(_now.AddDays(-20), "c-old", "p-old", session: "s-old");
+        await fixture.PublishAsync(Guid.NewGuid(), new InteractionsRecorded { Interactions = [viewed] });
+        await Eventually.BeTrueAsync(async () =>
+            (await online.Active.ReadStoredAsync(new EntityKey(EntityKind.Customer, "c-old"), default)).NewestMs > 0);
+        await fixture.QuiesceAsync();
+
+        var session = new EntityKey(EntityKind.Session, "s-old");
+        Assert.Null((await online.Active.ReadStoredAsync(session, default)).NewestAt);
+
+        // Generation 98 has all of the view, and 99 nothing.
+        await online.InGeneration(98).ApplyAsync(online.Set.Fold(Guid.NewGuid(), ShopEvents.From(viewed)), default);
+        var (compared, differing) = await online.CompareAsync(98, 99, limit: 100, default);
+        Assert.Equal(3, compared);
+        Assert.Equal([new EntityKey(EntityKind.Customer, "c-old")], differing);
+    }
+}
