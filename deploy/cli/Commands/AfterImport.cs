@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Training;
 
 namespace Ecom.Cli.Commands;
 

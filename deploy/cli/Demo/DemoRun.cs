@@ -2,6 +2,7 @@ using Ecom.Cli.Commands;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Training;
 using Ecom.Simulator;
 
 namespace Ecom.Cli.Demo;
@@ -12,7 +13,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     private const string FraudModel = "fraud-trees";
 
     // Each recommender must beat the champion and the baseline on held-out data; the best of them ends up serving.
-    private static readonly DemoModel[] _models =
+    private static readonly Recipe[] _models =
     [
         new("popularity"), new("item-knn"), new("als"), new("blend"), new("segments"),
         new("purchases", MustSucceed: false),
@@ -39,14 +40,14 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         var history = await LoadAsync(cancellation);
         await StepAsync("processing the history", report => new Backlog(client).DrainAsync(report, cancellation));
         string? noFraudModel = null;
-        var training = new DemoTraining(client, "demo");
+        var training = new TrainingRuns(client, "demo");
         await StepAsync("training", async report =>
             noFraudModel = (await training.RunAsync(_models, report, cancellation))[FraudModel]);
         var onTop = await SendOnTopAsync(cancellation);
         await StepAsync("deciding", async report =>
         {
             await new Backlog(client).DrainAsync(report, cancellation);
-            await new DemoDecisions(client).PrepareAsync(report, cancellation);
+            await new FirstDecisions(client).PrepareAsync(report, cancellation);
         });
 
         var shop = SavedShop.Load(ImportCommand.StateFolder)

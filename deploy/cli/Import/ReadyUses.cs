@@ -52,7 +52,7 @@ internal static class ReadyUses
     ];
 
     /// <param name="summary">What <c>GET /v1/summary</c> of ingestion says.</param>
-    /// <param name="trained">What <see cref="FirstModels"/> says; null if it did not run.</param>
+    /// <param name="trained">What <see cref="Training.FirstModels"/> says; null if it did not run.</param>
     public static IEnumerable<string> Of(JsonNode summary, IReadOnlyDictionary<string, string?>? trained = null)
     {
         var hasData = _uses.ToLookup(use => HasData(use, summary));

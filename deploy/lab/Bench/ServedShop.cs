@@ -3,6 +3,7 @@ using Ecom.Cli.Commands;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Training;
 using Ecom.Simulator;
 
 namespace Ecom.Lab.Bench;
@@ -10,7 +11,7 @@ namespace Ecom.Lab.Bench;
 /// <summary>A running system with a shop in it and a promoted recommender, whose lists are made.</summary>
 internal sealed class ServedShop(SystemClient client, IngestionTarget target)
 {
-    private static readonly DemoModel[] _models = [new("popularity"), new("item-knn"), new("blend")];
+    private static readonly Recipe[] _models = [new("popularity"), new("item-knn"), new("blend")];
     private static readonly TimeSpan _poll = TimeSpan.FromSeconds(1);
 
     /// <summary>Takes the shop that is there; loads and trains the simulated one if there is none.</summary>
@@ -27,7 +28,7 @@ internal sealed class ServedShop(SystemClient client, IngestionTarget target)
 
         if (!await IsServedAsync(cancellation))
         {
-            await new DemoTraining(client, "bench").RunAsync(_models, report, cancellation);
+            await new TrainingRuns(client, "bench").RunAsync(_models, report, cancellation);
             report("waiting for the lists of every customer");
             while (!await IsServedAsync(cancellation))
             {

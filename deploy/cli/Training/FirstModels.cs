@@ -1,7 +1,7 @@
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 
-namespace Ecom.Cli.Import;
+namespace Ecom.Cli.Training;
 
 /// <summary>
 /// Takes a shop from an imported history to decisions: trains the models that have no champion yet, and waits until the
@@ -16,18 +16,18 @@ internal sealed class FirstModels(SystemClient client)
     public async Task<IReadOnlyDictionary<string, string?>> TrainAsync(
         IReadOnlyList<(string Trainer, string Model)> wanted, Action<string> report, CancellationToken cancellation)
     {
-        var missing = new List<DemoModel>();
+        var missing = new List<Recipe>();
         foreach (var (trainer, model) in wanted)
         {
             if (await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation) is null)
             {
-                missing.Add(new DemoModel(trainer, MustSucceed: false));
+                missing.Add(new Recipe(trainer, MustSucceed: false));
             }
         }
 
         await DrainAsync(report, cancellation);
-        var errors = await new DemoTraining(client, "import").RunAsync(missing, report, cancellation);
-        await new DemoDecisions(client).PrepareAsync(report, cancellation);
+        var errors = await new TrainingRuns(client, "import").RunAsync(missing, report, cancellation);
+        await new FirstDecisions(client).PrepareAsync(report, cancellation);
         var reasons = new Dictionary<string, string?>();
         foreach (var (trainer, model) in wanted)
         {

@@ -1,10 +1,11 @@
 using System.Text.Json.Nodes;
+using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 
-namespace Ecom.Cli.Demo;
+namespace Ecom.Cli.Training;
 
 /// <summary>Trains models through the life cycle and waits for each run's end.</summary>
-internal sealed class DemoTraining(SystemClient client, string reason)
+internal sealed class TrainingRuns(SystemClient client, string reason)
 {
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(500);
 
@@ -14,7 +15,7 @@ internal sealed class DemoTraining(SystemClient client, string reason)
     /// <returns>Why there is no version of a model that need not succeed; null if there is one.</returns>
     /// <exception cref="SetupException">A run failed that must succeed; says why.</exception>
     public async Task<IReadOnlyDictionary<string, string?>> RunAsync(
-        IReadOnlyList<DemoModel> models, Action<string> report, CancellationToken cancellation)
+        IReadOnlyList<Recipe> models, Action<string> report, CancellationToken cancellation)
     {
         // All are queued before the first is done, so that no run waits until somebody looks for it.
         var runs = new List<string>();
@@ -72,9 +73,3 @@ internal sealed class DemoTraining(SystemClient client, string reason)
         }
     }
 }
-
-/// <summary>A model to train.</summary>
-/// <param name="Trainer">Name of the trainer.</param>
-/// <param name="Options">Its options, null for the defaults.</param>
-/// <param name="MustSucceed">False if a shop may have too little data for it.</param>
-internal sealed record DemoModel(string Trainer, object? Options = null, bool MustSucceed = true);

@@ -1,13 +1,14 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 
-namespace Ecom.Cli.Demo;
+namespace Ecom.Cli.Training;
 
 /// <summary>
 /// Lets the deciding services finish what they make from models and history: lists, segments, rules, forecasts.
 /// </summary>
-internal sealed class DemoDecisions(SystemClient client)
+internal sealed class FirstDecisions(SystemClient client)
 {
     private static readonly TimeSpan _patience = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(500);
