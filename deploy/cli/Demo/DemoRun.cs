@@ -10,14 +10,15 @@ namespace Ecom.Cli.Demo;
 /// <summary>The main job: start everything, load a shop, train, and let every service answer.</summary>
 internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
 {
-    private const string FraudModel = "fraud-trees";
+    private const int LabelMaturityDays = 40;
+    private const int MinimumFrauds = 10;
 
     // Each recommender must beat the champion and the baseline on held-out data; the best of them ends up serving.
     private static readonly Recipe[] _models =
     [
         new("popularity"), new("item-knn"), new("als"), new("blend"), new("segments"),
         new("purchases", MustSucceed: false),
-        new(FraudModel, FraudOptions, MustSucceed: false),
+        Fraud,
     ];
 
     private readonly InstanceDirectory _instance = new(Repository.MainInstance);
@@ -26,8 +27,13 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     /// Half a year of a small shop has few frauds, and half of its disputes take longer than a month: fewer frauds in
     /// each part, and small trees. The trainer finds how long the parts must be.
     /// </summary>
-    public static object FraudOptions =>
-        new { labelMaturityDays = 40, minimumFrauds = 10, trees = 60, depth = 3, learningRate = 0.05 };
+    public static Recipe Fraud => new(
+        "fraud-trees",
+        new { LabelMaturityDays, MinimumFrauds, Trees = 60, Depth = 3, LearningRate = 0.05 },
+        MustSucceed: false)
+    {
+        FallbackOptions = new { LabelMaturityDays, MinimumFrauds },
+    };
 
     public async Task<DemoSummary> RunAsync(CancellationToken cancellation)
     {
@@ -42,7 +48,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         string? noFraudModel = null;
         var training = new TrainingRuns(client, "demo");
         await StepAsync("training", async report =>
-            noFraudModel = (await training.RunAsync(_models, report, cancellation))[FraudModel]);
+            noFraudModel = (await training.RunAsync(_models, report, cancellation))[Fraud.Trainer]);
         var onTop = await SendOnTopAsync(cancellation);
         await StepAsync("deciding", async report =>
         {

@@ -23,6 +23,9 @@ internal sealed class SystemClient : IDisposable
             ?? throw new SetupException("No system has been started here. Run ./ecom up."));
     }
 
+    /// <summary>How long a service may take to answer.</summary>
+    public TimeSpan Timeout { get => _http.Timeout; init => _http.Timeout = value; }
+
     public void Dispose() => _http.Dispose();
 
     /// <param name="service">Name of the service, for example "feature-store".</param>
@@ -132,7 +135,7 @@ internal sealed class SystemClient : IDisposable
         {
             return await _http.SendAsync(request, cancellation);
         }
-        catch (HttpRequestException failure)
+        catch (Exception failure) when (IsNoAnswer(failure, cancellation))
         {
             throw new SetupException(
                 $"{request.RequestUri} does not answer ({failure.Message}). See ./ecom status and ./ecom logs.",

@@ -9,7 +9,8 @@ namespace Ecom.Cli.Training;
 /// </summary>
 internal sealed class FirstModels(SystemClient client)
 {
-    private static readonly TimeSpan _longestStandstill = TimeSpan.FromMinutes(2);
+    /// <summary>How long the backlog may stay the same.</summary>
+    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <returns>By trainer, why its model has no champion; null if it has one.</returns>
     /// <exception cref="SetupException">A service does not answer, or does not get on.</exception>
@@ -31,7 +32,8 @@ internal sealed class FirstModels(SystemClient client)
         var reasons = new Dictionary<string, string?>();
         foreach (var (trainer, model) in wanted)
         {
-            reasons[trainer] = errors.GetValueOrDefault(trainer) ?? await WhyNoChampionAsync(model, cancellation);
+            reasons[trainer] = errors.GetValueOrDefault(trainer)
+                ?? await WhyNoChampionAsync(trainer, model, cancellation);
         }
 
         return reasons;
@@ -41,7 +43,7 @@ internal sealed class FirstModels(SystemClient client)
     private async Task DrainAsync(Action<string> report, CancellationToken cancellation)
     {
         using var standstill = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        standstill.CancelAfter(_longestStandstill);
+        standstill.CancelAfter(Patience);
         string? last = null;
         try
         {
@@ -56,13 +58,13 @@ internal sealed class FirstModels(SystemClient client)
         {
             if (left != last)
             {
-                standstill.CancelAfter(_longestStandstill);
+                standstill.CancelAfter(Patience);
                 report(last = left);
             }
         }
     }
 
-    private async Task<string?> WhyNoChampionAsync(string model, CancellationToken cancellation)
+    private async Task<string?> WhyNoChampionAsync(string trainer, string model, CancellationToken cancellation)
     {
         var path = $"/v1/models/{model}";
         if (await client.GetAsync("training", $"{path}/champion", cancellation) is not null)
@@ -73,6 +75,8 @@ internal sealed class FirstModels(SystemClient client)
         var refused = await client.GetAsync("training", $"{path}/challenger", cancellation) is { } challenger
             ? await client.GetAsync("training", $"{path}/versions/{challenger["version"]}", cancellation)
             : null;
-        return refused?["verdict"]?.ToString() ?? "No version was promoted.";
+        return refused is null ? "No version was promoted."
+            : (string?)refused["trainer"] == trainer ? $"{refused["verdict"]}"
+            : $"No champion, nor by {refused["trainer"]}: {refused["verdict"]}";
     }
 }

@@ -15,39 +15,55 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
     /// <returns>Why there is no version of a model that need not succeed; null if there is one.</returns>
     /// <exception cref="SetupException">A run failed that must succeed; says why.</exception>
     public async Task<IReadOnlyDictionary<string, string?>> RunAsync(
-        IReadOnlyList<Recipe> models, Action<string> report, CancellationToken cancellation)
+        IReadOnlyList<Recipe> recipes, Action<string> report, CancellationToken cancellation)
     {
         // All are queued before the first is done, so that no run waits until somebody looks for it.
         var runs = new List<string>();
-        foreach (var model in models)
+        foreach (var recipe in recipes)
         {
-            var started = await client.PostAsync(
-                "training",
-                "/v1/runs",
-                new { trainer = model.Trainer, options = model.Options ?? new { }, reason },
-                cancellation);
-            runs.Add(started!["runId"]!.GetValue<string>());
+            runs.Add(await StartAsync(recipe, cancellation));
         }
 
         var errors = new Dictionary<string, string?>();
-        foreach (var (model, runId) in models.Zip(runs))
+        foreach (var (recipe, runId) in recipes.Zip(runs))
         {
             var run = await WaitAsync(runId, report, cancellation);
-            if (run["state"]!.GetValue<string>() == "succeeded")
+            var error = ErrorOf(run, report);
+            if (recipe.Fallback is { } fallback && (string?)run["state"] != "cancelled"
+                && await client.GetAsync("training", $"/v1/models/{run["model"]}/champion", cancellation) is null)
             {
-                report($"{model.Trainer}: trained on {run["dataSet"]?["rows"]} rows");
-                errors[model.Trainer] = null;
-                continue;
+                report($"{recipe.Trainer} gave no champion: trying {fallback.Trainer}");
+                var second = await WaitAsync(await StartAsync(fallback, cancellation), report, cancellation);
+                error = ErrorOf(second, report) is null ? null : error;
             }
 
-            errors[model.Trainer] = run["error"]?.ToString() ?? $"The run was {run["state"]}.";
-            if (model.MustSucceed)
-            {
-                throw new SetupException($"Training {model.Trainer}: {errors[model.Trainer]}");
-            }
+            errors[recipe.Trainer] = error is not null && recipe.MustSucceed
+                ? throw new SetupException($"Training {recipe.Trainer}: {error}")
+                : error;
         }
 
         return errors;
+    }
+
+    private static string? ErrorOf(JsonNode run, Action<string> report)
+    {
+        if (run["state"]!.GetValue<string>() != "succeeded")
+        {
+            return run["error"]?.ToString() ?? $"The run was {run["state"]}.";
+        }
+
+        report($"{run["trainer"]}: trained on {run["dataSet"]?["rows"]} rows");
+        return null;
+    }
+
+    private async Task<string> StartAsync(Recipe recipe, CancellationToken cancellation)
+    {
+        var started = await client.PostAsync(
+            "training",
+            "/v1/runs",
+            new { trainer = recipe.Trainer, options = recipe.Options ?? new { }, reason },
+            cancellation);
+        return started!["runId"]!.GetValue<string>();
     }
 
     private async Task<JsonNode> WaitAsync(string runId, Action<string> report, CancellationToken cancellation)

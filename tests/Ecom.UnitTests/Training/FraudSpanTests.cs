@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Simulator;
 using Ecom.Training.Data;
+using Ecom.Training.Registry;
 using Ecom.Training.Runs;
 
 namespace Ecom.UnitTests.Training;
@@ -42,9 +43,27 @@ public sealed class FraudSpanTests
     {
         var shop = DemoShop(new DateTimeOffset(2026, 12, 26, 0, 0, 0, TimeSpan.Zero));
 
-        var (result, _) = await TrainingOf.RunAsync("fraud-trees", shop, DemoRun.FraudOptions);
+        var (result, _) = await TrainingOf.RunAsync("fraud-trees", shop, DemoRun.Fraud.Options);
 
         Assert.InRange(result.Metrics["frauds"], 10, 20);
+    }
+
+    [Fact]
+    public async Task The_fallback_of_the_demo_is_the_baseline_of_its_trees_and_passes_the_gate()
+    {
+        var (trees, fallback) = (DemoRun.Fraud, DemoRun.Fraud.Fallback!);
+
+        var (first, _) = await TrainingOf.RunAsync(trees.Trainer, OneFraudPerDay(days: 160), trees.Options);
+        var (second, _) = await TrainingOf.RunAsync(fallback.Trainer, OneFraudPerDay(days: 160), fallback.Options);
+
+        Assert.Equal(first.Baselines[fallback.Trainer], second.Metrics);
+        var verdict = Gate.Decide(new GateCase
+        {
+            Metric = "ap",
+            Challenger = second.Metrics["ap"],
+            Baselines = second.Baselines.ToDictionary(baseline => baseline.Key, baseline => baseline.Value["ap"]),
+        });
+        Assert.True(verdict.Passed, verdict.Reason);
     }
 
     // Only times and labels are the simulator's.
@@ -64,11 +83,12 @@ public sealed class FraudSpanTests
         return PlantedFraud.Source(payments.Values);
     }
 
-    // 100 days of ten payments; the one at noon is fraud, and known as such an hour later.
-    private static DataSource OneFraudPerDay() => PlantedFraud.Source(Enumerable.Range(0, 1_000).Select(at =>
-    {
-        var (time, isFraud) = (PlantedFraud.DayAt(at / 10.0), at % 10 == 5);
-        var payment = PlantedFraud.Payment(time, isFraud ? 0.9 : at % 7 / 10.0, at % 3 / 3.0, at);
-        return isFraud ? PlantedFraud.Labelled(payment, time.AddHours(1), fraud: true) : payment;
-    }));
+    // Days of ten payments; the one at noon is fraud, and known as such an hour later.
+    private static DataSource OneFraudPerDay(int days = 100) =>
+        PlantedFraud.Source(Enumerable.Range(0, 10 * days).Select(at =>
+        {
+            var (time, isFraud) = (PlantedFraud.DayAt(at / 10.0), at % 10 == 5);
+            var payment = PlantedFraud.Payment(time, isFraud ? 0.9 : at % 7 / 10.0, at % 3 / 3.0, at);
+            return isFraud ? PlantedFraud.Labelled(payment, time.AddHours(1), fraud: true) : payment;
+        }));
 }

@@ -1,0 +1,88 @@
+using Ecom.Cli.Demo;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Training;
+using static Ecom.UnitTests.Cli.ScriptedSystem;
+
+namespace Ecom.UnitTests.Cli;
+
+/// <summary>What follows an import when training or another service does not do what is hoped for.</summary>
+public sealed class FirstModelsTests : IAsyncLifetime
+{
+    private const string Trees = "fraud-trees";
+    private const string Logistic = "fraud-logistic";
+
+    private readonly ScriptedSystem _system = new();
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync() => await _system.DisposeAsync();
+
+    [Theory]
+    [InlineData(Promoted, null, null)]
+    [InlineData(Refused, Promoted, null)]
+    [InlineData("failed", Promoted, null)]
+    [InlineData(Refused, Refused, "No champion, nor by fraud-logistic: ap is below a baseline.")]
+    [InlineData(Refused, "failed", "ap is below a baseline.")]
+    [InlineData("failed", "failed", "Too little was known for fraud-trees.")]
+    [InlineData("cancelled", null, "The run was cancelled.")]
+    public async Task Trees_that_give_no_champion_are_followed_by_their_baseline_and_the_shop_is_told_why_it_has_none(
+        string trees, string? logistic, string? reason)
+    {
+        (_system.Ends[Trees], _system.Ends[Logistic]) = (trees, logistic ?? Promoted);
+        using var client = new SystemClient(await _system.StartAsync());
+
+        Assert.Equal(reason, await TrainAsync(new FirstModels(client)));
+        Assert.Equal(logistic is null ? [Trees] : [Trees, Logistic], _system.Runs.Select(run => $"{run["trainer"]}"));
+    }
+
+    [Fact]
+    public async Task A_champion_that_serves_is_not_followed_by_the_baseline()
+    {
+        (_system.HasChampion, _system.Ends[Trees], _system.Ends[Logistic]) = (true, Refused, Promoted);
+        using var client = new SystemClient(await _system.StartAsync());
+
+        await new TrainingRuns(client, "demo").RunAsync([DemoRun.Fraud], _ => { }, default);
+
+        Assert.Equal(Trees, (string?)Assert.Single(_system.Runs)["trainer"]);
+    }
+
+    [Fact]
+    public async Task The_baseline_of_the_demo_gets_the_options_that_it_shares_with_the_trees()
+    {
+        (_system.Ends[Trees], _system.Ends[Logistic]) = (Refused, Promoted);
+        using var client = new SystemClient(await _system.StartAsync());
+
+        await new TrainingRuns(client, "demo").RunAsync([DemoRun.Fraud], _ => { }, default);
+
+        Assert.Equal("""{"labelMaturityDays":40,"minimumFrauds":10}""", _system.Runs.Last()["options"]!.ToJsonString());
+    }
+
+    [Theory]
+    [InlineData("training", "/v1/models/fraud/champion does not answer")]
+    [InlineData("fraud", "The services do not get on with the history")]
+    public async Task A_service_that_is_down_ends_the_waiting_before_anything_is_trained(string service, string told)
+    {
+        _system.Ends[Trees] = Promoted;
+        using var client = new SystemClient(await _system.StartAsync(absent: service));
+
+        var failure = await Assert.ThrowsAsync<SetupException>(
+            () => TrainAsync(new FirstModels(client) { Patience = TimeSpan.FromSeconds(3) }));
+
+        Assert.Contains(told, failure.Message, StringComparison.Ordinal);
+        Assert.Empty(_system.Runs);
+    }
+
+    [Fact]
+    public async Task A_service_that_hangs_is_named_and_not_taken_for_an_interruption()
+    {
+        _system.Silent = "/v1/models/fraud/champion";
+        using var client = new SystemClient(await _system.StartAsync()) { Timeout = TimeSpan.FromMilliseconds(200) };
+
+        var failure = await Assert.ThrowsAsync<SetupException>(() => TrainAsync(new FirstModels(client)));
+
+        Assert.Contains($"{_system.Silent} does not answer", failure.Message, StringComparison.Ordinal);
+    }
+
+    private static async Task<string?> TrainAsync(FirstModels models) =>
+        (await models.TrainAsync([(Trees, "fraud")], _ => { }, default).WaitAsync(TimeSpan.FromMinutes(1)))[Trees];
+}

@@ -1,0 +1,92 @@
+using System.Collections.Concurrent;
+using System.Text.Json.Nodes;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+
+namespace Ecom.UnitTests.Cli;
+
+/// <summary>All services on one port, for a shop with a fraud model alone. A test says how each run ends.</summary>
+internal sealed class ScriptedSystem : IAsyncDisposable
+{
+    public const string Promoted = "promoted";
+    public const string Refused = "refused";
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ecom-system-");
+    private readonly WebApplication _server;
+
+    public ScriptedSystem()
+    {
+        var builder = WebApplication.CreateSlimBuilder();
+        builder.Logging.ClearProviders();
+        _server = builder.Build();
+        _server.Urls.Add("http://127.0.0.1:0");
+        _server.Run(async http =>
+        {
+            await Task.Delay(http.Request.Path == Silent ? Timeout.Infinite : 0, http.RequestAborted);
+            var answer = await AnswerAsync(http.Request);
+            await (answer is null ? Results.NotFound() : Results.Json(answer)).ExecuteAsync(http);
+        });
+    }
+
+    /// <summary>By trainer: <see cref="Promoted"/>, <see cref="Refused"/>, "failed" or "cancelled".</summary>
+    public Dictionary<string, string> Ends { get; } = [];
+
+    /// <summary>Bodies of the runs that were asked for.</summary>
+    public ConcurrentQueue<JsonNode> Runs { get; } = [];
+
+    public bool HasChampion { get; set; }
+
+    /// <summary>A path whose requests are taken and never answered.</summary>
+    public string Silent { get; set; } = "/none";
+
+    private string? Challenger { get; set; }
+
+    /// <summary>Starts listening, and writes what a client needs to find the services.</summary>
+    /// <param name="absent">A service that refuses connections.</param>
+    public async Task<InstanceDirectory> StartAsync(string? absent = null)
+    {
+        await _server.StartAsync();
+        var instance = new InstanceDirectory(_folder.FullName);
+        instance.Save("secrets/keys.json", new { admin = "key" });
+        instance.Save("state.json", ServiceDefinition.All.ToDictionary(
+            service => service.Name,
+            service => new Uri(service.Name == absent ? Testing.AbsentService.Address : _server.Urls.First()).Port));
+        return new InstanceDirectory(_folder.FullName);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        _folder.Delete(recursive: true);
+    }
+
+    private async Task<object?> AnswerAsync(HttpRequest request) => request.Path.Value!.Split('/')[1..] switch
+    {
+        ["health", "ready"] => new { status = "ready", checks = Array.Empty<object>() },
+        ["v1", "runs"] => Start((await request.ReadFromJsonAsync<JsonNode>())!),
+        ["v1", "runs", var trainer] => new
+        {
+            trainer,
+            model = "fraud",
+            state = Ends[trainer] is Promoted or Refused ? "succeeded" : Ends[trainer],
+            error = Ends[trainer] == "failed" ? $"Too little was known for {trainer}." : null,
+        },
+        ["v1", "models", "fraud", "champion"] when HasChampion => new { version = 1 },
+        ["v1", "models", "fraud", "challenger"] when Challenger is not null => new { version = 7 },
+        ["v1", "models", "fraud", "versions", "7"] => new { trainer = Challenger, verdict = "ap is below a baseline." },
+        ["v1", "forecast-runs" or "rule-runs"] => new { runs = new[] { new { state = "succeeded" } } },
+        _ => null,
+    };
+
+    private object Start(JsonNode run)
+    {
+        var trainer = (string)run["trainer"]!;
+        Runs.Enqueue(run);
+        HasChampion |= Ends[trainer] == Promoted;
+        Challenger = Ends[trainer] == Refused ? trainer : Challenger;
+        return new { runId = trainer };
+    }
+}
