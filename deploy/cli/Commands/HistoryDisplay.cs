@@ -11,7 +11,12 @@ internal static class HistoryDisplay
     private static readonly CultureInfo _english = CultureInfo.InvariantCulture;
 
     /// <summary>A line for each table, then what they come to together.</summary>
-    public static IEnumerable<string> Lines(History history, ImportReport report, ShopSettings shop)
+    /// <remarks>What a cell holds must neither break a line nor steer the terminal.</remarks>
+    public static IEnumerable<string> Lines(History history, ImportReport report, ShopSettings shop) =>
+        AsWritten(history, report, shop)
+            .Select(line => string.Concat(line.Select(letter => char.IsControl(letter) ? ' ' : letter)));
+
+    private static IEnumerable<string> AsWritten(History history, ImportReport report, ShopSettings shop)
     {
         foreach (var table in history.Tables)
         {

@@ -22,9 +22,10 @@ internal sealed class Catalogue
     /// <summary>Takes in the rows of one product, each of which may be a variant.</summary>
     public void List(IReadOnlyList<Record> rows, Faults faults)
     {
+        // A row without a price is the parent of the others, unless it names a variant.
         var variants = rows
             .Where(row => row[Targets.Product] is not null
-                && (row[Targets.Price] is not null || !row.Table.Has(Targets.Price))).ToArray();
+                && ((row[Targets.Price] ?? row["variant"]) is not null || !row.Table.Has(Targets.Price))).ToArray();
         if (variants.Length == 0)
         {
             variants = [rows.With(Targets.Product) ?? rows[0]];

@@ -34,6 +34,20 @@ internal static class CellWords
     public static bool IsNothing(ReadOnlySpan<char> value) =>
         value.Length <= LongestNothing && _nothing.Contains(value.ToString());
 
+    /// <summary>A number that stands for a word, without a spreadsheet's format: "-1.0", "(1)", "1-" are -1.</summary>
+    public static string AsCode(string value)
+    {
+        var code = value.Replace('\u2212', '-');
+        code = code switch { ['(', .. var inner, ')'] => $"-{inner}", [_, .., '-'] => $"-{code[..^1]}", _ => code };
+        // Three zeros may be those of a thousand.
+        return code switch
+        {
+            [_, .., '.' or ',', '0'] => code[..^2],
+            [_, .., '.' or ',', '0', '0'] => code[..^3],
+            _ => code,
+        };
+    }
+
     /// <summary>Whether what stands for a customer names nobody.</summary>
     public static bool IsNobody(string customer) => _nobody.Contains(customer);
 

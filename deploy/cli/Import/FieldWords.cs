@@ -41,5 +41,5 @@ internal sealed class FieldWords
 
     // "Partially refunded" and "partially_refunded" are one word, 1 and -1 are two.
     private static string PlainWord(string word) =>
-        word.Any(char.IsLetter) ? ColumnName.Plain(word) : word.Replace('\u2212', '-');
+        word.Any(char.IsLetter) ? ColumnName.Plain(word) : CellWords.AsCode(word);
 }

@@ -84,6 +84,8 @@ internal sealed class MappedField
         foreach (var columns in _choices)
         {
             var value = columns is [var single] ? row[single] : Joined(row, columns);
+            // Exports of fixed width fill their fields with zeros.
+            value = value is [.., '\0'] ? value.TrimEnd('\0').TrimEnd() : value;
             if (_extract is not null && !value.IsEmpty)
             {
                 value = _extract.Match(value.ToString()) is { Success: true } found ? found.Groups[^1].ValueSpan : [];

@@ -34,7 +34,7 @@ internal sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
         to.Write(item.Rows.Count);
         foreach (var row in item.Rows)
         {
-            to.Write((byte)row.Table);
+            to.Write7BitEncodedInt(row.Table);
             to.Write(row.Line);
         }
     }
@@ -56,7 +56,7 @@ internal sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
         var rows = new SourceRow[from.ReadInt32()];
         for (var at = 0; at < rows.Length; at++)
         {
-            rows[at] = new SourceRow(from.ReadByte(), from.ReadInt32());
+            rows[at] = new SourceRow(from.Read7BitEncodedInt(), from.ReadInt32());
         }
 
         return rows;

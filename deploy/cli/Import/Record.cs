@@ -40,7 +40,7 @@ internal sealed class Record(MappedTable table, int line, RecordKind kind, strin
 
     public void Write(BinaryWriter to)
     {
-        to.Write((byte)table.Number);
+        to.Write7BitEncodedInt(table.Number);
         to.Write7BitEncodedInt(line);
         to.Write((byte)kind);
         to.Write(key);
@@ -56,7 +56,7 @@ internal sealed class Record(MappedTable table, int line, RecordKind kind, strin
 
     public static Record Read(BinaryReader from, IReadOnlyList<MappedTable> tables)
     {
-        var table = tables[from.ReadByte()];
+        var table = tables[from.Read7BitEncodedInt()];
         var (line, kind, key) = (from.Read7BitEncodedInt(), (RecordKind)from.ReadByte(), from.ReadString());
         var values = new string?[table.Fields.Count];
         for (var at = 0; at < values.Length; at++)

@@ -51,7 +51,8 @@ internal static class RecordValues
 
     /// <summary>Yes or no; null if neither is stated.</summary>
     public static bool? Flag(this Record row, string target) =>
-        row[target] is { } text && _flags.TryGetValue(PlainLetters.Of(text), out var flag) ? flag : null;
+        row[target] is { } text && _flags.TryGetValue(PlainLetters.Of(CellWords.AsCode(text)), out var flag)
+            ? flag : null;
 
     /// <summary>Yes or no; what is neither is a fault.</summary>
     public static bool? Flag(this Record row, string target, Faults faults)

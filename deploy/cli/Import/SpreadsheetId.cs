@@ -5,9 +5,20 @@ namespace Ecom.Cli.Import;
 /// <summary>Ids that a spreadsheet took for numbers: "17850.0", "5.36365E5", or "4.00638E+12", which is lost.</summary>
 internal static class SpreadsheetId
 {
+    // What stands where a formula failed, in English, German, French and Spanish spreadsheets.
+    private static readonly HashSet<string> _errors = new(
+        ("#DIV/0! #REF! #VALUE! #NAME? #NUM! #NULL! #SPILL! #ERROR! #BEZUG! #WERT! #ZAHL! #VALEUR! #NOM? #NOMBRE! "
+            + "#¡DIV/0! #¡REF! #¡VALOR! #¿NOMBRE? #¡NUM!").Split(' '),
+        StringComparer.Ordinal);
+
     /// <returns>Null, or why the id cannot be had again.</returns>
     public static string? Repair(ref ReadOnlySpan<char> id)
     {
+        if (id is ['#', .., '!' or '?'] && _errors.Contains(id.ToString()))
+        {
+            return $"the id {id} is an error of a spreadsheet's formula";
+        }
+
         var point = id.IndexOfAny('.', ',');
         if (point <= 0 || id[..point].ContainsAnyExceptInRange('0', '9'))
         {

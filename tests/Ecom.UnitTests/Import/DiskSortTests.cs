@@ -24,6 +24,25 @@ public sealed class DiskSortTests
     }
 
     [Fact]
+    public void Rows_and_events_come_back_from_disk_with_their_file_when_each_day_of_a_year_has_one()
+    {
+        using var files = new ShopFiles();
+        var history = files.Read([.. Enumerable.Range(0, 365).Select(day => files.Write(
+            $"{day}.csv", $"Order ID,Date,SKU,Quantity,Price\n{day},2026-03-01,MUG,1,5\n"))]);
+        var last = history.Tables[^1];
+        using var disk = new MemoryStream();
+        using var writer = new BinaryWriter(disk);
+        using var reader = new BinaryReader(disk);
+
+        last.Read((_, _) => { }).Single().Write(writer);
+        PreparedEvent.Write(writer, history.Events.Single(item => item.Rows[0].Table == last.Number));
+        disk.Position = 0;
+
+        Assert.Same(last, Ecom.Cli.Import.Record.Read(reader, history.Tables).Table);
+        Assert.Equal(last.Number, PreparedEvent.Read(reader).Rows[0].Table);
+    }
+
+    [Fact]
     public void An_order_whose_lines_lie_apart_is_whole()
     {
         using var files = new ShopFiles();
