@@ -5,18 +5,20 @@ namespace Ecom.Cli.Tables;
 /// <summary>Reads some columns of a table by their names, in any order and whatever form the file has.</summary>
 internal sealed class NamedColumns : IDisposable
 {
-    private readonly Table _table;
     private readonly TableReader _rows;
     private readonly int[] _places;
 
     private NamedColumns(Table table, int headerRow, int[] places)
     {
-        (_table, _places, _rows) = (table, places, table.Open([]));
+        (Table, _places, _rows) = (table, places, table.Open([]));
         for (var row = 0; row <= headerRow; row++)
         {
             _rows.Read();
         }
     }
+
+    /// <summary>The table that has the columns.</summary>
+    public Table Table { get; }
 
     /// <summary>Line of the row in the file.</summary>
     public int Line => _rows.Line;
@@ -64,7 +66,7 @@ internal sealed class NamedColumns : IDisposable
     }
 
     /// <summary>An error that names file and line.</summary>
-    public SetupException Bad(string problem) => new($"{_table.Name} line {Line}: {problem}.");
+    public SetupException Bad(string problem) => new($"{Table.Name} line {Line}: {problem}.");
 
     public void Dispose() => _rows.Dispose();
 }

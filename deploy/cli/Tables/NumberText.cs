@@ -44,6 +44,19 @@ internal static class NumberText
         return true;
     }
 
+    /// <summary>The same for measurements, which may be smaller, larger and longer than money. Always finite.</summary>
+    public static bool TryReadDouble(ReadOnlySpan<char> text, char point, out double number)
+    {
+        if (point == '.' && double.TryParse(text, Plain, CultureInfo.InvariantCulture, out number))
+        {
+            return double.IsFinite(number);
+        }
+
+        var isNumber = TryRead(text, point, out var exact);
+        number = (double)exact;
+        return isNumber;
+    }
+
     // Digits with signs between their thousands.
     private static bool TryReadGrouped(ReadOnlySpan<char> text, char point, out decimal number)
     {

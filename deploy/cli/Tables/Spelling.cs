@@ -1,3 +1,5 @@
+using Ecom.Cli.Infrastructure;
+
 namespace Ecom.Cli.Tables;
 
 /// <summary>How a table writes numbers and dates, found from all values of its columns.</summary>
@@ -16,6 +18,7 @@ internal sealed class Spelling
     private int _commas;
     private int _dayFirst;
     private int _monthFirst;
+    private bool _hasOpenComma;
 
     /// <summary>A number that may be read in two ways; null if there is none.</summary>
     public string? OpenNumber { get; private set; }
@@ -37,6 +40,23 @@ internal sealed class Spelling
     public DateOrder? Dates => Clear(_dayFirst, _monthFirst) is { } isDay
         ? isDay ? DateOrder.DayFirst : DateOrder.MonthFirst
         : (OpenDate is null && _dayFirst == 0) || Clear(_points, _commas) == false ? DateOrder.DayFirst : null;
+
+    /// <summary>The decimal sign where nobody can be asked.</summary>
+    /// <remarks>
+    /// Programs write 1.250 for one and a quarter; semicolons between fields are a sign of spreadsheets that do not.
+    /// </remarks>
+    /// <exception cref="SetupException">The numbers leave it open.</exception>
+    public char PointOf(Table table) => Point
+        ?? (_commas == 0 && !_hasOpenComma && table is not TextTable { Separator: ';' } ? '.'
+            : throw new SetupException($"{table.Name}: " + (OpenNumber is null
+                ? "some numbers have a point before the fraction, others a comma."
+                : $"{OpenNumber} may be thousands or have a fraction.") + " Write numbers as 1250.00."));
+
+    /// <summary>The order of dates where nobody can be asked.</summary>
+    /// <exception cref="SetupException">The dates leave it open.</exception>
+    public DateOrder DatesOf(string file) => Dates ?? throw new SetupException($"{file}: " + (OpenDate is null
+        ? "some dates begin with the day, others with the month."
+        : $"{OpenDate} may begin with day or month.") + " Write times as 2018-04-01 00:00:31.");
 
     public void SeeNumber(ReadOnlySpan<char> text)
     {
@@ -61,6 +81,7 @@ internal sealed class Spelling
             && text[..at].TrimStart("-+ ") is not "0" and { Length: > 0 })
         {
             OpenNumber ??= text.ToString();
+            _hasOpenComma |= !isPoint;
         }
         else
         {

@@ -10,7 +10,13 @@ internal static class TextLines
     public static IEnumerable<(int Number, string Text)> Read(string path)
     {
         var source = ByteSource.OfFile(path).Decompressed();
-        using var text = TextEncoding.Of(source).Read(source);
+        return Read(source, TextEncoding.Of(source));
+    }
+
+    /// <summary>The same of bytes whose encoding is known.</summary>
+    public static IEnumerable<(int Number, string Text)> Read(ByteSource source, TextEncoding encoding)
+    {
+        using var text = encoding.Read(source);
         for (var number = 1; text.ReadLine() is { } line; number++)
         {
             if (!string.IsNullOrWhiteSpace(line))

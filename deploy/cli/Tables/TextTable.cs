@@ -37,6 +37,12 @@ internal sealed class TextTable : Table
         Head = ReadHead(Open([]));
     }
 
+    /// <summary>What stands between fields.</summary>
+    public char Separator => _separator.Sign;
+
+    /// <summary>The lines as they stand, without blank ones.</summary>
+    public IEnumerable<(int Number, string Text)> Lines => TextLines.Read(_source, _encoding);
+
     public override string Form => _separator.Sign == ',' ? _encoding.Name : $"{_encoding.Name}, {_separator.Name}";
 
     public override bool HasBrokenLetters => _encoding.IsBroken;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Tables;
@@ -13,8 +12,6 @@ namespace Ecom.Lab.Evaluate;
 /// <param name="ItemCount">Different items.</param>
 internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int UserCount, int ItemCount)
 {
-    private static readonly char[] _separators = [',', ';', '\t', '|'];
-
     /// <summary>Reads lines <c>user item rating [more]</c>.</summary>
     /// <remarks>
     /// Separated by <c>::</c>, by blanks, or as tables are. A first line whose third field is called rating is a
@@ -25,8 +22,10 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
     {
         var (userIndex, itemIndex) = (new IdIndex(), new IdIndex());
         var (users, items, values) = (new List<int>(), new List<int>(), new List<float>());
+        var table = new FileInfo(path) is { Exists: true, Length: 0 } ? throw Empty(path) : TableFile.Open(path)[0];
+        var point = PointOf(table);
         var isFirst = true;
-        foreach (var (number, fields) in Rows(path))
+        foreach (var (number, fields) in FieldRows.Of(table))
         {
             if (fields.Length < 3 || fields[0].Length == 0 || fields[1].Length == 0)
             {
@@ -43,42 +42,29 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
 
             users.Add(userIndex.Add(fields[0]));
             items.Add(itemIndex.Add(fields[1]));
-            values.Add(Value(fields[2], path, number));
+            values.Add(Value(fields[2], point, path, number));
         }
 
         return values.Count > 0
             ? new RatingsFile([.. users], [.. items], [.. values], userIndex.Count, itemIndex.Count)
-            : throw new SetupException($"{path}: no ratings in it.");
+            : throw Empty(path);
     }
 
-    private static IEnumerable<(int Line, string[] Fields)> Rows(string path)
+    private static char PointOf(Table table)
     {
-        const string Colons = "::";
-        var first = TextLines.Read(path).FirstOrDefault().Text ?? "";
-        if (first.Contains(Colons, StringComparison.Ordinal) || first.IndexOfAny(_separators) < 0)
+        var spelling = new Spelling();
+        foreach (var (_, fields) in FieldRows.Of(table))
         {
-            foreach (var (number, line) in TextLines.Read(path))
-            {
-                yield return (number, first.Contains(Colons, StringComparison.Ordinal)
-                    ? line.Split(Colons, StringSplitOptions.TrimEntries)
-                    : line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-            }
-
-            yield break;
+            spelling.SeeNumber(fields.ElementAtOrDefault(2));
         }
 
-        using var rows = TableFile.Open(path)[0].Open([]);
-        while (rows.Read())
-        {
-            if (!rows.IsBlank)
-            {
-                yield return (rows.Line, [.. Enumerable.Range(0, rows.Count).Select(at => rows[at].ToString())]);
-            }
-        }
+        return spelling.PointOf(table);
     }
 
-    private static float Value(string field, string path, int number) =>
-        float.TryParse(field, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && float.IsFinite(value)
-            ? value
+    private static float Value(string field, char point, string path, int number) =>
+        NumberText.TryReadDouble(field, point, out var value) && float.IsFinite((float)value)
+            ? (float)value
             : throw new SetupException($"{path} line {number}: the rating '{field}' is no finite number.");
+
+    private static SetupException Empty(string path) => new($"{path}: no ratings in it.");
 }

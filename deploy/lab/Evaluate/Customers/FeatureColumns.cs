@@ -1,5 +1,5 @@
-using System.Globalization;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Tables;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
@@ -12,20 +12,18 @@ internal static class FeatureColumns
     private static readonly string[] _missing = ["", "na", "n/a", "nan", "null", "?"];
 
     /// <exception cref="SetupException">A few texts stand among numbers.</exception>
-    public static IEnumerable<(string Name, float[] Values)> Expand(FileInfo file, string name, List<string> fields)
+    public static IEnumerable<(string Name, float[] Values)> Expand(Table table, string name, List<string> fields)
     {
-        var numbers = new float[fields.Count];
-        var plain = HasDecimalCommas(fields) ? fields.ConvertAll(field => field.Replace(',', '.')) : fields;
-        var texts = plain.Index().Where(field => !IsNumber(field.Item, out numbers[field.Index])).ToArray();
-        if (texts.Length == 0)
+        var numeric = fields.FindAll(field => IsNumber(field, '.', out _) || IsNumber(field, ',', out _));
+        if (fields.Count - numeric.Count < MostSlips * fields.Count)
         {
+            var spelling = new Spelling();
+            numeric.ForEach(field => spelling.SeeNumber(field));
+            var point = spelling.PointOf(table);
+            float[] numbers = [.. fields.Select((field, row) => IsNumber(field, point, out var number) ? number
+                : throw new SetupException($"{table.Name} row {row + 1}: '{name}' is '{field}', and a "
+                    + "number in nearly all other rows. Correct it, or leave the column out with --drop."))];
             return numbers.Any(float.IsFinite) ? [(name, numbers)] : [];
-        }
-
-        if (texts.Length < MostSlips * fields.Count)
-        {
-            throw new SetupException($"{file.Name} row {texts[0].Index + 1}: '{name}' is '{texts[0].Item}', and a "
-                + "number in nearly all other rows. Correct it, or leave the column out with --drop.");
         }
 
         return fields.GroupBy(field => field, StringComparer.OrdinalIgnoreCase)
@@ -35,16 +33,7 @@ internal static class FeatureColumns
                 field => field.Equals(group.Key, StringComparison.OrdinalIgnoreCase) ? 1f : 0).ToArray()));
     }
 
-    // 1,234 alone may be either; 0,5 and 12,25 are told by the digits after the comma.
-    private static bool HasDecimalCommas(List<string> fields)
-    {
-        var commas = fields.FindAll(field => field.Contains(',', StringComparison.Ordinal));
-        return commas.Exists(field => field.Length - field.IndexOf(',', StringComparison.Ordinal) != 4)
-            && commas.TrueForAll(field => field.Count(letter => letter == ',') == 1)
-            && !fields.Exists(field => field.Contains('.', StringComparison.Ordinal));
-    }
-
-    private static bool IsNumber(string field, out float value)
+    private static bool IsNumber(string field, char point, out float value)
     {
         if (bool.TryParse(field, out var isTrue))
         {
@@ -53,8 +42,15 @@ internal static class FeatureColumns
         }
 
         value = float.NaN;
-        return _missing.Contains(field, StringComparer.OrdinalIgnoreCase)
-            || (float.TryParse(field, NumberStyles.Float, CultureInfo.InvariantCulture, out value)
-                && float.IsFinite(value));
+        if (_missing.Contains(field, StringComparer.OrdinalIgnoreCase))
+        {
+            return true;
+        }
+
+        // "SKU123" is a text, though an amount may be written so.
+        var isNumber = NumberText.TryReadDouble(field, point, out var number)
+            && !NumberText.UnitOf(field).ContainsAnyInRange('A', 'z');
+        value = (float)number;
+        return isNumber && float.IsFinite(value);
     }
 }

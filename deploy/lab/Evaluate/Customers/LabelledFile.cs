@@ -19,13 +19,14 @@ internal static class LabelledFile
     /// <exception cref="SetupException">Something is missing or wrong; the message says what to do.</exception>
     public static LabelledRows Read(FileInfo file, LabelChoice choice)
     {
-        var (header, rows) = ReadRows(file);
+        var table = TableFile.Open(file.FullName)[0];
+        var (header, rows) = ReadRows(file, table);
         var label = ColumnOf(choice.Label);
         int[] dropped = [label, .. choice.Drop.Select(ColumnOf)];
         var labels = rows.ConvertAll(row => row[label]);
         var positive = PositiveOf(file, choice, labels);
         var columns = header.Index().Where(column => !dropped.Contains(column.Index))
-            .SelectMany(column => FeatureColumns.Expand(file, column.Item, rows.ConvertAll(row => row[column.Index])))
+            .SelectMany(column => FeatureColumns.Expand(table, column.Item, rows.ConvertAll(row => row[column.Index])))
             .ToArray();
         if (columns.Length == 0)
         {
@@ -49,9 +50,9 @@ internal static class LabelledFile
                 ? at : throw new SetupException($"{file.Name} has no column '{name}'. It has: {Some(header)}.");
     }
 
-    private static (List<string> Header, List<string[]> Rows) ReadRows(FileInfo file)
+    private static (List<string> Header, List<string[]> Rows) ReadRows(FileInfo file, Table source)
     {
-        using var table = TableFile.Open(file.FullName)[0].Open([]);
+        using var table = source.Open([]);
         var header = table.Read() ? FieldsOf(table) : [];
         var rows = new List<string[]>();
         while (table.Read())

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Tables;
 
@@ -13,66 +12,49 @@ internal sealed record Purchase(string Customer, DateOnly Day, double Value);
 internal static class PurchaseFile
 {
     private const int FewestFields = 4;
-    private static readonly char[] _separators = ['\t', ';', ',', '|'];
-    private static readonly string[] _dates =
-        ["yyyyMMdd", "yyyy-M-d", "yyyy/M/d", "yyyy.M.d", "yyyy-M-d H:m", "yyyy-M-d H:m:s", "yyyy-M-d'T'H:m:s"];
 
     /// <exception cref="SetupException">Something is missing or wrong; the message names file and line.</exception>
     public static List<Purchase> Read(FileInfo file)
     {
-        var first = TextLines.Read(file.FullName).FirstOrDefault().Text ?? throw Empty(file);
-        return first.Contains("Invoice", StringComparison.OrdinalIgnoreCase)
+        var table = file is { Exists: true, Length: 0 } ? throw Empty(file) : TableFile.Open(file.FullName)[0];
+        var first = FieldRows.Of(table).FirstOrDefault().Fields ?? throw Empty(file);
+        var purchases = first.Any(field => field.Contains("Invoice", StringComparison.OrdinalIgnoreCase))
             ? ReadRetail(file)
-            : ReadLines(file, Array.Find(_separators, first.Contains));
+            : ReadRows(table, first.Any(field => field.Any(char.IsAsciiDigit)) ? [] : first);
+        return purchases.Count > 0 ? purchases : throw Empty(file);
     }
 
-    private static List<Purchase> ReadRetail(FileInfo file)
-    {
-        var purchases = OnlineRetailFile.Read(file.FullName)
+    private static List<Purchase> ReadRetail(FileInfo file) =>
+    [
+        .. OnlineRetailFile.Read(file.FullName)
             .Where(line => line is { IsCancellation: false, Quantity: > 0, UnitPrice: > 0, CustomerId.Length: > 0 })
             .Select(line => new Purchase(
-                line.CustomerId, DateOnly.FromDateTime(line.InvoiceDate), (double)(line.Quantity * line.UnitPrice)))
-            .ToList();
-        return purchases.Count > 0 ? purchases : throw Empty(file);
-    }
+                line.CustomerId, DateOnly.FromDateTime(line.InvoiceDate), (double)(line.Quantity * line.UnitPrice))),
+    ];
 
-    private static List<Purchase> ReadLines(FileInfo file, char separator)
+    private static List<Purchase> ReadRows(Table table, string[] header)
     {
-        const StringSplitOptions Blanks = StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries;
-        var purchases = new List<Purchase>();
-        var (isFirst, fewest, customer, date, amount) = (true, FewestFields, new Index(0), ^3, ^1);
-        foreach (var (number, line) in TextLines.Read(file.FullName))
+        var (customer, date, amount) =
+            (Named(header, "customer") ?? 0, Named(header, "date") ?? ^3, Named(header, "value") ?? ^1);
+        var fewest = Math.Max(FewestFields, header.Length);
+        var rows = FieldRows.Of(table).Skip(header.Length > 0 ? 1 : 0).ToList();
+        var spelling = new Spelling();
+        foreach (var (_, fields) in rows.Where(row => row.Fields.Length >= fewest))
         {
-            var fields = separator == default ? line.Split((char[]?)null, Blanks) : line.Split(separator);
-            fields = Array.ConvertAll(fields, field => field.Trim().Trim('"').Trim());
-            var isHeader = isFirst && !fields.Any(field => field.Any(char.IsAsciiDigit));
-            isFirst = false;
-            if (isHeader)
-            {
-                fewest = Math.Max(fewest, fields.Length);
-                customer = Named(fields, "customer") ?? customer;
-                date = Named(fields, "date") ?? date;
-                amount = Named(fields, "value") ?? amount;
-            }
-
-            if (isHeader || fields.All(field => field.Length == 0))
-            {
-                continue;
-            }
-
-            purchases.Add(fields.Length >= fewest && fields[customer].Length > 0
-                && DateOnly.TryParseExact(
-                    fields[date], _dates, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-                && double.TryParse(
-                    separator == ';' ? fields[amount].Replace(',', '.') : fields[amount],
-                    NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
-                && double.IsFinite(value) && value >= 0
-                    ? new Purchase(fields[customer], day, value)
-                    : throw new SetupException($"{file.Name} line {number}: 'customer date number value' is needed, "
-                        + $"such as '00001 19970101 1 11.77'; this is '{line.Trim()}'."));
+            spelling.SeeTime(fields[date]);
+            spelling.SeeNumber(fields[amount]);
         }
 
-        return purchases.Count > 0 ? purchases : throw Empty(file);
+        var (point, dates) = (spelling.PointOf(table), spelling.DatesOf(table.Name));
+        return [.. rows.Select(row => ToPurchase(row.Line, row.Fields))];
+
+        Purchase ToPurchase(int line, string[] fields) =>
+            fields.Length >= fewest && fields[customer].Length > 0
+            && TimeText.TryRead(fields[date], dates, TimeZoneInfo.Utc, out var at)
+            && NumberText.TryReadDouble(fields[amount], point, out var value) && value >= 0
+                ? new Purchase(fields[customer], DateOnly.FromDateTime(at.UtcDateTime), value)
+                : throw new SetupException($"{table.Name} line {line}: 'customer date number value' is needed, "
+                    + $"such as '00001 19970101 1 11.77'; this is '{string.Join(' ', fields)}'.");
     }
 
     // A header may name the columns in another order, with others between them.

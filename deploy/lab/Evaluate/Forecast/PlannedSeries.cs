@@ -22,9 +22,8 @@ internal sealed record PlannedSeries(int[] Periods, double[] Units, IReadOnlyLis
     public static IReadOnlyList<PlannedSeries> Read(
         FileInfo file, string time, string value, string[] planned, string? within)
     {
-        var lines = SeriesFile.Columns(file, ["unique_id", within ?? "unique_id", time, value, .. planned])
-            .Select(line => (Id: line.Fields[0], Place: line.Fields[1], Values: line.Fields[2..]
-                .Select(field => SeriesFile.Number(file, line.Number, field)).ToArray()))
+        var lines = SeriesFile.Columns(file, ["unique_id", within ?? "unique_id"], [time, value, .. planned])
+            .Select(line => (Id: line.Texts[0], Place: line.Texts[1], Values: line.Numbers))
             .Where(line => line.Values[1] > 0)
             .ToArray();
         for (var column = 2; column < planned.Length + 2; column++)

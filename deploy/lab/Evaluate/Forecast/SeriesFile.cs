@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Tables;
 
@@ -22,8 +21,8 @@ internal static class SeriesFile
     public static IReadOnlyList<HeldOutSeries> Read(FileInfo train, FileInfo test, FileInfo? info, int season)
     {
         var known = Read(train);
-        var seasons = info is null ? null : Columns(info, "unique_id", "freq")
-            .ToDictionary(line => line.Fields[0], line => Whole(info, line.Number, line.Fields[1]));
+        var seasons = info is null ? null : Columns(info, ["unique_id"], ["freq"])
+            .ToDictionary(row => row.Texts[0], row => Whole(info, row.Line, row.Numbers[0]));
         return [.. Read(test).Select(series => new HeldOutSeries(
             known.GetValueOrDefault(series.Key)
                 ?? throw new SetupException($"{train.Name} has no series {series.Key}, which is in {test.Name}."),
@@ -47,36 +46,38 @@ internal static class SeriesFile
     }
 
     private static Dictionary<string, double[]> Read(FileInfo file) =>
-        Columns(file, "unique_id", "t", "y")
-            .GroupBy(line => line.Fields[0])
+        Columns(file, ["unique_id"], ["t", "y"])
+            .GroupBy(row => row.Texts[0])
             .ToDictionary(
                 series => series.Key,
-                series => series
-                    .OrderBy(line => Number(file, line.Number, line.Fields[1]))
-                    .Select(line => Number(file, line.Number, line.Fields[2]))
-                    .ToArray());
+                series => series.OrderBy(row => row.Numbers[0]).Select(row => row.Numbers[1]).ToArray());
 
-    /// <summary>Fields of named columns, with the number of each line.</summary>
-    public static List<(int Number, string[] Fields)> Columns(FileInfo file, params string[] names)
+    /// <summary>Named columns of texts and of finite numbers, with the line of each row.</summary>
+    /// <exception cref="SetupException">A column is missing, or a field is not a number.</exception>
+    public static List<(int Line, string[] Texts, double[] Numbers)> Columns(
+        FileInfo file, string[] texts, string[] numbers)
     {
-        var lines = new List<(int, string[])>();
+        string[] names = [.. texts, .. numbers];
+        var lines = new List<(int Line, string[] Fields)>();
+        var spelling = new Spelling();
         using var rows = NamedColumns.Open(file.FullName, names);
         while (rows.Read())
         {
             lines.Add((rows.Line, [.. names.Select((_, column) => rows[column].ToString())]));
+            Array.ForEach(lines[^1].Fields[texts.Length..], field => spelling.SeeNumber(field));
         }
 
-        return lines.Count > 0 ? lines : throw new SetupException(
+        var point = lines.Count > 0 ? spelling.PointOf(rows.Table) : throw new SetupException(
             $"{file.Name}: the first line must name the columns {string.Join(", ", names)}, with lines below.");
+        return lines.ConvertAll(row => (row.Line, row.Fields[..texts.Length],
+            Array.ConvertAll(row.Fields[texts.Length..], field => Number(row.Line, field))));
+
+        double Number(int line, string text) => NumberText.TryReadDouble(text, point, out var value)
+            ? value : throw new SetupException($"{file.Name} line {line}: '{text}' is not a number.");
     }
 
-    private static int Whole(FileInfo file, int line, string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) && value > 0
-            ? value : throw new SetupException($"{file.Name} line {line}: '{text}' is not a number of periods.");
-
-    /// <summary>A finite number, or an error that names the line.</summary>
-    public static double Number(FileInfo file, int line, string text) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
-            && double.IsFinite(value)
-            ? value : throw new SetupException($"{file.Name} line {line}: '{text}' is not a number.");
+    private static int Whole(FileInfo file, int line, double periods) =>
+        double.IsInteger(periods) && periods is > 0 and <= int.MaxValue
+            ? (int)periods
+            : throw new SetupException($"{file.Name} line {line}: '{periods}' is not a number of periods.");
 }

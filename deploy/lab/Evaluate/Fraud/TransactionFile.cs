@@ -101,8 +101,7 @@ internal sealed record TransactionFile
         return (
             spelling.Point ?? throw new SetupException(
                 $"{path}: {spelling.OpenNumber} may be thousands or have a fraction. Write amounts as 1250.00."),
-            spelling.Dates ?? throw new SetupException(
-                $"{path}: {spelling.OpenDate} may begin with day or month. Write times as 2018-04-01 00:00:31."));
+            spelling.DatesOf(path));
     }
 
     private static TransactionFile Ordered(
