@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Dapper;
-using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
 using Ecom.ServiceDefaults.Keys;
@@ -113,7 +112,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
 
         await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 0);
         await _service.Services.GetRequiredService<IBus>().Publish(
-            Order("own"), context => context.SetRoutingKey("orders.europe"));
+            TeaOrder.Of("own"), context => context.SetRoutingKey("orders.europe"));
         await AwaitOrdersAsync(32);
     }
 
@@ -132,7 +131,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
                 await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 4 * bundle);
             }
 
-            await _service.Services.GetRequiredService<IBus>().Publish(Order("single"));
+            await _service.Services.GetRequiredService<IBus>().Publish(TeaOrder.Of("single"));
             await PublishAsync("behind", 4);
             await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 33);
             Assert.DoesNotContain(1, _deliveries.Sizes);
@@ -176,30 +175,13 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     private static OutboxRow Row(string orderId, string? json = null) => new(
         Guid.NewGuid(),
         typeof(OrderPlaced).AssemblyQualifiedName!,
-        json is null ? Outbox.Serialize(Order(orderId)) : Encoding.UTF8.GetBytes(json),
+        json is null ? Outbox.Serialize(TeaOrder.Of(orderId)) : Encoding.UTF8.GetBytes(json),
         TraceParent: null);
 
     private static async Task<int> ReadWaitingAsync(HttpClient client) =>
         (await client.GetFromJsonAsync<JsonElement>("/health/ready")).GetProperty("checks").EnumerateArray()
         .Single(check => check.GetProperty("name").GetString() == "queues")
         .GetProperty("data").GetProperty(Queue).GetProperty("messages").GetInt32();
-
-    private static OrderPlaced Order(string orderId)
-    {
-        var money = new Money { Amount = 100, Currency = "GBP", BaseAmount = 100, BaseCurrency = "GBP" };
-        var at = new DateTimeOffset(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);
-        return new OrderPlaced
-        {
-            EventId = Guid.NewGuid(),
-            OrderId = orderId,
-            Lines = [new OrderLine { ProductId = "tea", Quantity = 1, UnitPrice = money }],
-            Total = money,
-            Source = new Source(),
-            PlacedAt = at,
-            ReceivedAt = at,
-            PartitionKey = orderId,
-        };
-    }
 
     private async Task<JsonElement> ReadParkedAsync()
     {
@@ -222,7 +204,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     {
         OutboxMessage[] messages =
         [
-            .. Enumerable.Range(0, count).Select(number => Order($"{name}-{number}"))
+            .. Enumerable.Range(0, count).Select(number => TeaOrder.Of($"{name}-{number}"))
                 .Select(order => new OutboxMessage(order.EventId, order)),
         ];
         await using var connection = await Database.OpenConnectionAsync();

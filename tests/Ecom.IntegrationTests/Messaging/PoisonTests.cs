@@ -1,8 +1,6 @@
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Ecom.Contracts;
-using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Messaging;
@@ -73,22 +71,7 @@ public sealed class PoisonTests(Backends backends) : IClassFixture<Backends>, IA
             Encoding.UTF8.GetBytes(body));
     }
 
-    private Task PublishAsync(string orderId)
-    {
-        var money = new Money { Amount = 100, Currency = "GBP", BaseAmount = 100, BaseCurrency = "GBP" };
-        var at = new DateTimeOffset(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);
-        return Services.GetRequiredService<IBus>().Publish(new OrderPlaced
-        {
-            EventId = Guid.NewGuid(),
-            OrderId = orderId,
-            Lines = [new OrderLine { ProductId = "tea", Quantity = 1, UnitPrice = money }],
-            Total = money,
-            Source = new Source(),
-            PlacedAt = at,
-            ReceivedAt = at,
-            PartitionKey = orderId,
-        });
-    }
+    private Task PublishAsync(string orderId) => Services.GetRequiredService<IBus>().Publish(TeaOrder.Of(orderId));
 
     private async Task<long> CountOrdersAsync()
     {

@@ -1,0 +1,61 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Dapper;
+using Ecom.Contracts.Orders;
+using Ecom.IntegrationTests.FeatureStore;
+using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Messaging.Bundles;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Messaging;
+
+/// <summary>Feature store adds orders up, so one that counted twice would show.</summary>
+public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
+{
+    private readonly Guid _bundleId = Guid.NewGuid();
+
+    [Fact]
+    public async Task A_bundle_that_comes_again_after_half_was_consumed_counts_each_message_once()
+    {
+        BundleItem[] items = [.. Enumerable.Range(0, 20).Select(Item)];
+
+        // What a replica leaves that dies in the middle: the messages of a bundle are not consumed in their order.
+        await DeliverAsync([.. items.Where((_, at) => at % 2 == 1)]);
+        Assert.Equal((10, 10, 10), await CountOrdersAsync());
+
+        await DeliverAsync(items);
+        Assert.Equal((20, 20, 20), await CountOrdersAsync());
+    }
+
+    private static BundleItem Item(int number)
+    {
+        var order = TeaOrder.Of($"order-{number}") with
+        {
+            CustomerId = "ann",
+            PlacedAt = FeatureStoreFixture.Now.AddHours(-1),
+        };
+        return new BundleItem(order.EventId, JsonElement.Parse(Outbox.Serialize(order)));
+    }
+
+    private async Task DeliverAsync(BundleItem[] items)
+    {
+        await fixture.PublishAsync(
+            _bundleId, new Bundle<OrderPlaced>(Envelopes.ExchangeOf(typeof(OrderPlaced)), items));
+        await fixture.QuiesceAsync();
+    }
+
+    private async Task<(int Counted, int Stored, int Different)> CountOrdersAsync()
+    {
+        using var client = fixture.First.CreateClient(Scopes.Read);
+        var read = await client.GetFromJsonAsync<JsonElement>("/v1/features/customer/ann?names=customer_orders_30d");
+        await using var connection = await fixture.First.Services.GetRequiredService<NpgsqlDataSource>()
+            .OpenConnectionAsync();
+        var stored = (await connection.QueryAsync<string>(
+            "select reference from shop_events where kind = 'OrderPlaced'")).ToArray();
+        var counted = (int)read.GetProperty("features")[0].GetProperty("value").GetDouble();
+        return (counted, stored.Length, stored.Distinct().Count());
+    }
+}
