@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -12,7 +13,7 @@ internal sealed class ChallengeStore(NpgsqlDataSource database, TimeProvider clo
     public async Task<ChallengeCounts> CountAsync(ModelRole challenger, CancellationToken cancellation)
     {
         const string Sql = $"""
-            select count(*) as asked,
+            select count(*) as payments,
                 count(*) filter (where challenger_decision = 'Review') as review,
                 count(*) filter (where challenger_decision = 'Block') as block,
                 count(*) filter (where challenger_decision is distinct from model_decision) as differing,
@@ -38,8 +39,9 @@ internal sealed class ChallengeStore(NpgsqlDataSource database, TimeProvider clo
 /// <summary>What a challenger would have done, in the newest 30 days at most.</summary>
 internal sealed record ChallengeCounts
 {
-    /// <summary>Payments that it was asked about.</summary>
-    public required long Asked { get; init; }
+    /// <summary>Payments that it scored.</summary>
+    [JsonPropertyName("asked")]
+    public required long Payments { get; init; }
 
     /// <summary>Payments that it would have sent to a person.</summary>
     public required long Review { get; init; }

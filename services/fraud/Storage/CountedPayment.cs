@@ -16,7 +16,7 @@ internal sealed record CountedPayment(string PaymentId, ShopEvent Event, bool Ha
     /// <summary>Looks what is missing of a payment, and stores an outcome that is new.</summary>
     /// <returns>Null if nothing is missing, or the decision is gone.</returns>
     public static async Task<CountedPayment?> OfAsync(
-        NpgsqlConnection connection, PendingPayment asked, CancellationToken cancellation)
+        NpgsqlConnection connection, PendingPayment pending, CancellationToken cancellation)
     {
         const string Note = """
             with known as (
@@ -26,12 +26,12 @@ internal sealed record CountedPayment(string PaymentId, ShopEvent Event, bool Ha
             on conflict (payment_id) do update set outcome = true
             """;
 
-        if (asked.Decision is not { } decision)
+        if (pending.Decision is not { } decision)
         {
             return null;
         }
 
-        var outcome = decision.Succeeded ?? asked.Payment.Succeeded;
+        var outcome = decision.Succeeded ?? pending.Payment.Succeeded;
         var hasOutcome = outcome is not null && !decision.OutcomeCounted;
         if (decision.AttemptCounted && !hasOutcome)
         {
@@ -47,8 +47,8 @@ internal sealed record CountedPayment(string PaymentId, ShopEvent Event, bool Ha
         }
 
         // Counted as it came first, whatever the second arrival says: a rebuild knows no other.
-        var first = asked.IsFirst
-            ? asked.Event
+        var first = pending.IsFirst
+            ? pending.Event
             : PaymentVector.EventOf(await PaymentLedger.ReadAsync(connection, decision.PaymentId, cancellation));
         return new CountedPayment(
             decision.PaymentId, first with { Succeeded = outcome }, !decision.AttemptCounted, hasOutcome);

@@ -31,7 +31,7 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
     /// <returns>Reads the answer, when the reader stands before it.</returns>
     public RingQuestion Ask(NpgsqlBatch batch, IEnumerable<PendingPayment> round) => RingQuestion.Ask(
         batch,
-        [.. round.Select(asked => RingPayment.Of(asked.Payment, _options)).OfType<RingPayment>()],
+        [.. round.Select(pending => RingPayment.Of(pending.Payment, _options)).OfType<RingPayment>()],
         _options);
 
     /// <summary>

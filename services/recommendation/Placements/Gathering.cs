@@ -135,7 +135,7 @@ internal readonly ref struct Gathering
         : _leaveOutBought && _state.HasBought(product) ? Verdict.Bought
         : _state.HasHidden(product) ? Verdict.Hidden
         : _state.HasInCart(product) ? Verdict.InCart
-        : IsIn(_request.Exclude, product) ? Verdict.AskedOut
+        : IsIn(_request.Exclude, product) ? Verdict.Excluded
         : _request.Cursor is { } cursor && cursor.Has(product) ? Verdict.ShownBefore
         : filter is not null && !filter.Fits(facts) ? Verdict.Filtered
         : LeaveOutSeen && _state.InterestIn(product) is not (null or Interest.Bought) ? Verdict.Seen

@@ -205,6 +205,10 @@ internal sealed partial class Recommendations
         }
     }
 
-    private static string? CodeOf(Verdict verdict) =>
-        verdict == Verdict.Fits ? null : JsonNamingPolicy.SnakeCaseLower.ConvertName(verdict.ToString());
+    private static string? CodeOf(Verdict verdict) => verdict switch
+    {
+        Verdict.Fits => null,
+        Verdict.Excluded => "asked_out",
+        _ => JsonNamingPolicy.SnakeCaseLower.ConvertName(verdict.ToString()),
+    };
 }

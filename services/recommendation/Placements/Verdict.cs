@@ -10,7 +10,7 @@ internal enum Verdict
     Anchor,
 
     /// <summary>The request asks to leave it out.</summary>
-    AskedOut,
+    Excluded,
 
     /// <summary>An earlier page showed it.</summary>
     ShownBefore,

@@ -35,6 +35,8 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
 
         var carried = await ExplainAsync(shop, "placement=cart&cart=a&productId=a");
         Assert.Equal("anchor", carried.GetProperty("notShownBecause").GetString());
+        var excluded = await ExplainAsync(shop, "placement=home&exclude=a&productId=a");
+        Assert.Equal("asked_out", excluded.GetProperty("notShownBecause").GetString());
         var filtered = await ExplainAsync(shop, "placement=home&brand=Bold&strict=true&productId=a");
         Assert.Equal("filtered", filtered.GetProperty("notShownBecause").GetString());
     }

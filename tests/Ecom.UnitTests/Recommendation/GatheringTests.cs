@@ -154,7 +154,7 @@ public sealed class GatheringTests
         var gathering = new Gathering(request, _model, values, Candidates.Begin(_catalogue.Count), true);
         string[] verdicts =
         [
-            "Bought", "Hidden", "InCart", "NotSold", "NotSold", "Fits", "Anchor", "AskedOut", "ShownBefore", "Fits",
+            "Bought", "Hidden", "InCart", "NotSold", "NotSold", "Fits", "Anchor", "Excluded", "ShownBefore", "Fits",
         ];
         for (var item = 0; item < 10; item++)
         {
