@@ -22,7 +22,8 @@ internal sealed class CustomerIdentifiedConsumer(
         }
 
         await links.AddAsync(
-            InboxEntry.Of(context), identified.CustomerId, anonymousId, context.CancellationToken);
+            InboxEntry.Of(context), identified.CustomerId, anonymousId, identified.IdentifiedAt,
+            context.CancellationToken);
 
         // Of a redelivered message too: it may have been interrupted here.
         string[] both = [Visitor.Customer(identified.CustomerId), Visitor.Anonymous(anonymousId)];

@@ -67,19 +67,16 @@ internal sealed class BrowserLinks
             MostMessages, WriteTogetherAsync, link => [KeyOf(link.Browser), KeyOf(link.Customer)]);
     }
 
-    /// <summary>Notes that a browser belongs to a customer and hands the browser's history over.</summary>
-    public Task AddAsync(InboxEntry entry, string customerId, string anonymousId, CancellationToken cancellation) =>
-        _groups.WriteAsync(new BrowserLink(entry, customerId, anonymousId), cancellation);
+    /// <summary>
+    /// Notes that a browser belongs to a customer and hands the browser's history over, unless somebody else signed in
+    /// later.
+    /// </summary>
+    public Task AddAsync(
+        InboxEntry entry, string customerId, string anonymousId, DateTimeOffset at, CancellationToken cancellation) =>
+        _groups.WriteAsync(new BrowserLink(entry, customerId, anonymousId, at), cancellation);
 
     private async Task WriteTogetherAsync(IReadOnlyList<BrowserLink> group, CancellationToken cancellation)
     {
-        const string Link = """
-            insert into identities (anonymous_id, customer_id)
-            select * from unnest(@AnonymousIds, @CustomerIds)
-            on conflict (anonymous_id) do update set customer_id = excluded.customer_id
-            where identities.customer_id <> excluded.customer_id
-            """;
-
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         var added = await InboxEntry.RecordAsync(connection, group.Select(link => link.Entry), cancellation);
@@ -88,20 +85,37 @@ internal sealed class BrowserLinks
             .Where(link => added.Contains(link.Entry) && !gone.Contains(link.Customer))
             .OrderBy(link => link.Browser, StringComparer.Ordinal)
             .ToArray();
-        if (links.Length > 0)
+        if (links.Length > 0 && await LinkAsync(connection, links, cancellation) is { Length: > 0 } holding)
         {
-            await connection.ExecuteAsync(
-                Link,
-                new
-                {
-                    AnonymousIds = links.Select(link => link.AnonymousId).ToArray(),
-                    CustomerIds = links.Select(link => link.CustomerId).ToArray(),
-                },
-                cancellation);
-            await HandOverAsync(connection, links, cancellation);
+            await HandOverAsync(connection, holding, cancellation);
         }
 
         await transaction.CommitAsync(cancellation);
+    }
+
+    // Returns the links that hold. As in feature store: the newest by the millisecond, then the greater customer id.
+    private static async Task<BrowserLink[]> LinkAsync(
+        NpgsqlConnection connection, BrowserLink[] links, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into identities as old (anonymous_id, customer_id, identified_at)
+            select browser, customer, date_trunc('milliseconds', at)
+            from unnest(@AnonymousIds, @CustomerIds, @Times) as link (browser, customer, at)
+            on conflict (anonymous_id) do update
+            set customer_id = excluded.customer_id, identified_at = greatest(old.identified_at, excluded.identified_at)
+            where excluded.customer_id = old.customer_id
+                or (excluded.identified_at, excluded.customer_id) > (old.identified_at, old.customer_id)
+            returning anonymous_id
+            """;
+
+        var columns = new
+        {
+            AnonymousIds = Array.ConvertAll(links, link => link.AnonymousId),
+            CustomerIds = Array.ConvertAll(links, link => link.CustomerId),
+            Times = Array.ConvertAll(links, link => link.At.UtcDateTime),
+        };
+        var written = await connection.QueryAsync<string>(Sql, columns, cancellation);
+        return [.. links.IntersectBy(written, link => link.AnonymousId)];
     }
 
     private static Task HandOverAsync(
@@ -122,7 +136,7 @@ internal sealed class BrowserLinks
 
     private static long KeyOf(string visitor) => visitor.GetHashCode(StringComparison.Ordinal);
 
-    private sealed record BrowserLink(InboxEntry Entry, string CustomerId, string AnonymousId)
+    private sealed record BrowserLink(InboxEntry Entry, string CustomerId, string AnonymousId, DateTimeOffset At)
     {
         public string Customer { get; } = Visitor.Customer(CustomerId);
 

@@ -1,4 +1,6 @@
 using Dapper;
+using Ecom.Contracts;
+using Ecom.Contracts.Customers;
 using Ecom.Recommendation.Storage;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -25,5 +27,44 @@ public sealed class BrowserLinkTests(Backends backends) : IClassFixture<Backends
             $"explain {BrowserLinks.HandOver}", new { Browsers = new[] { "a:7" }, Customers = new[] { "c:ann" } });
 
         Assert.DoesNotContain(plan, line => line.Contains("Seq Scan on visitor_products", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_browser_and_what_it_saw_belong_to_the_newest_sign_in_whatever_the_order_of_arrival()
+    {
+        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var connection = await host.ConnectAsync();
+        (string Customer, int Minute, string Owner)[] arrivals =
+        [
+            ("bob", 5, "bob"), ("cy", 4, "bob"), ("bob", 1, "bob"), ("cy", 3, "bob"), ("bob", 8, "bob"),
+            ("cy", 7, "bob"), ("ann", 9, "ann"), ("cy", 9, "cy"), ("bob", 9, "cy"),
+        ];
+        foreach (var (product, (customer, minute, owner)) in arrivals.Index())
+        {
+            await connection.ExecuteAsync(
+                "insert into visitor_products (visitor, product_id, bought, last_at) values ('a:b', @Id, false, now())",
+                new { Id = $"p{product}" });
+
+            await SignInAsync(host, customer, minute);
+
+            Assert.Equal(owner, await connection.QuerySingleAsync<string>("select customer_id from identities"));
+            Assert.Equal(customer == owner ? $"c:{owner}" : "a:b", await connection.QuerySingleAsync<string>(
+                "select visitor from visitor_products where product_id = @Id", new { Id = $"p{product}" }));
+        }
+    }
+
+    private static async Task SignInAsync(RecommendationHost host, string customer, int minute)
+    {
+        await host.PublishAsync(new CustomerIdentified
+        {
+            EventId = Guid.NewGuid(),
+            CustomerId = customer,
+            AnonymousId = "b",
+            Source = new Source(),
+            IdentifiedAt = new DateTimeOffset(2026, 3, 1, 12, minute, 0, TimeSpan.Zero),
+            ReceivedAt = DateTimeOffset.UtcNow,
+            PartitionKey = customer,
+        });
+        await host.ConsumedAsync();
     }
 }

@@ -142,7 +142,8 @@ public sealed class RecommendationPlanTests(Backends backends)
             },
             default));
         await AssertCheapAsync<OrderStore>(store => store.CancelAsync(Entry(), "new", default));
-        await AssertCheapAsync<BrowserLinks>(store => store.AddAsync(Entry(), "c1", "b2", default));
+        await AssertCheapAsync<BrowserLinks>(
+            store => store.AddAsync(Entry(), "c1", "b2", DateTimeOffset.UtcNow, default));
         await AssertCheapAsync<SegmentStore>(store => store.AssignAsync(
             Entry(), new Dictionary<string, string?> { ["c1"] = "New" }, now, default));
         await AssertCheapAsync<OutcomeStore>(store => store.RecordAsync(
