@@ -55,8 +55,13 @@ internal sealed record FraudRun
 
     public FraudModel Fit(FraudRecipe recipe, string name, FraudTable table, long asOfMs, double share)
     {
-        var days = FraudSpan.DaysFor(
-            table, asOfMs - (long)Maturity.TotalMilliseconds, asOfMs, recipe.CalibrationDays, recipe.LeastFrauds);
+        var (days, whyNoLonger) = FraudSpan.Of(
+            table,
+            asOfMs - (long)Maturity.TotalMilliseconds,
+            asOfMs,
+            recipe.CalibrationDays,
+            recipe.LeastFrauds,
+            beginMs => FraudSpan.FraudsBefore(table, beginMs, asOfMs) >= recipe.LeastFrauds);
         try
         {
             return (recipe with { CalibrationDays = days }).Fit(
@@ -67,7 +72,8 @@ internal sealed record FraudRun
             throw new TrainingException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"Too little was known for {name} on {DateTimeOffset.FromUnixTimeMilliseconds(asOfMs):yyyy-MM-dd}: "
-                    + $"{few.Message} Import a longer history or wait for disputes, or set minimumFrauds lower."));
+                    + $"{few.Message} {whyNoLonger}Import a longer history or wait for disputes, or set "
+                    + $"minimumFrauds lower."));
         }
     }
 }

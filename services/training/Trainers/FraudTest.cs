@@ -24,7 +24,7 @@ internal sealed class FraudTest
     {
         _all = history.All;
         var endMs = history.NowMs - (long)maturity.TotalMilliseconds;
-        var days = DaysFor(history, endMs, maturity, options);
+        var (days, whyNoLonger) = SpanOf(history, endMs, maturity, options);
         CutMs = endMs - (days * FraudSpan.Day);
         var (first, end) = (_all.FirstAt(CutMs), _all.FirstAt(endMs));
         _rows = first..end;
@@ -38,9 +38,8 @@ internal sealed class FraudTest
                     + $"{days} days, that a model would be measured on (younger than "
                     + $"{maturity.TotalDays:0.#} days they may still be disputed); at least {options.MinimumFrauds} "
                     + $"are needed, and a genuine payment. Of all {_all.Count} payments "
-                    + $"{_all.FraudKnownMs.Count(known => known != FraudTable.Never)} are known as fraud: more days "
-                    + $"would leave too few to learn from. Import disputes or wait for them, or set minimumFrauds "
-                    + $"lower."));
+                    + $"{_all.FraudKnownMs.Count(known => known != FraudTable.Never)} are known as fraud. "
+                    + $"{whyNoLonger}Import disputes or wait for them, or set minimumFrauds lower."));
         }
 
         Known = history.KnownAt(CutMs);
@@ -87,17 +86,13 @@ internal sealed class FraudTest
     }
 
     // More days than were asked for only if, when they began, enough frauds were known to fit and to calibrate on.
-    private static int DaysFor(PaymentHistory history, long endMs, TimeSpan maturity, FraudOptions options)
-    {
-        var days = FraudSpan.DaysFor(history.All, endMs, history.NowMs, options.TestDays, options.MinimumFrauds);
-        if (days == options.TestDays)
-        {
-            return days;
-        }
-
-        var cutMs = endMs - (days * FraudSpan.Day);
-        var known = history.KnownAt(cutMs);
-        var left = known.LabelsAt(..known.FirstAt(cutMs - (long)maturity.TotalMilliseconds), cutMs);
-        return left.AsSpan().Count(true) >= 2 * options.MinimumFrauds ? days : options.TestDays;
-    }
+    private static FraudSpan SpanOf(PaymentHistory history, long endMs, TimeSpan maturity, FraudOptions options) =>
+        FraudSpan.Of(
+            history.All,
+            endMs,
+            history.NowMs,
+            options.TestDays,
+            options.MinimumFrauds,
+            cutMs => FraudSpan.FraudsBefore(history.KnownAt(cutMs), cutMs - (long)maturity.TotalMilliseconds, cutMs)
+                >= 2 * options.MinimumFrauds);
 }

@@ -35,7 +35,32 @@ public sealed class FraudSpanTests
             () => TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds = 31 }));
 
         Assert.Contains("14 frauds are known among the 140 payments", error.Message, StringComparison.Ordinal);
-        Assert.Contains("more days would leave too few to learn from", error.Message, StringComparison.Ordinal);
+        Assert.Contains("More days would leave too few to learn from", error.Message, StringComparison.Ordinal);
+    }
+
+    // 35 frauds are known when the test begins: 20 days to calibrate on would leave 15 to fit on.
+    [Fact]
+    public async Task The_days_of_calibration_stay_if_too_little_would_be_left()
+    {
+        var error = await Assert.ThrowsAsync<TrainingException>(
+            () => TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { testDays = 45 }));
+
+        Assert.Contains("14 frauds among the 140 payments of the last 14", error.Message, StringComparison.Ordinal);
+        Assert.Contains("More days would leave too few to learn from", error.Message, StringComparison.Ordinal);
+    }
+
+    // 90 frauds have mature labels; 15 are known before a test of 65 days.
+    [Theory]
+    [InlineData(95, 14, true)]
+    [InlineData(20, 65, false)]
+    public async Task More_days_are_not_blamed_where_no_span_has_enough(int minimumFrauds, int testDays, bool isOfTest)
+    {
+        var error = await Assert.ThrowsAsync<TrainingException>(
+            () => TrainingOf.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds, testDays }));
+
+        Assert.Equal(isOfTest, error.Message.Contains("would be measured on", StringComparison.Ordinal));
+        Assert.Contains("No span of up to 365 days has enough", error.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("would leave", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
