@@ -3,6 +3,7 @@ using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
+using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
 
 namespace Ecom.Fraud.Alerts;
@@ -39,7 +40,7 @@ internal sealed record Suspicion
         Decision = Decision.Verdict,
         Score = Decision.Score,
         Amount = Decision.Amount,
-        Reasons = Decision.Reasons,
+        Reasons = ToldReasons.Of(Decision.Reasons),
         RaisedAt = Decision.DecidedAt,
         TraceId = Decision.TraceId,
         DedupKey = AlertKey.Of(DedupBase, Payment.AttemptedAt),

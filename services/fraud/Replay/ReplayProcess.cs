@@ -5,6 +5,7 @@ using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Fraud.Rules;
+using Ecom.Fraud.Scoring;
 using Ecom.ServiceDefaults.Messaging;
 
 namespace Ecom.Fraud.Replay;
@@ -92,5 +93,5 @@ internal sealed record ReplayedDecision(string PaymentId, string Decision, doubl
         paymentId,
         verdict.Decision.ToString(),
         verdict.Score,
-        [.. verdict.Reasons.Select(reason => $"{reason.Code}: {reason.Text}")]);
+        [.. ToldReasons.Of(verdict.Reasons).Select(reason => $"{reason.Code}: {reason.Text}")]);
 }

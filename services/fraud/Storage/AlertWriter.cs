@@ -4,6 +4,7 @@ using Ecom.Contracts.Payments;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
+using Ecom.Fraud.Scoring;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Storage;
 using Microsoft.Extensions.Options;
@@ -111,7 +112,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         PaymentId = decision.PaymentId,
         Decision = decision.Verdict,
         Score = decision.Score,
-        Reasons = decision.Reasons,
+        Reasons = ToldReasons.Of(decision.Reasons),
         DecidedBy = decision.DecidedBy,
         ScoredAt = decision.DecidedAt,
         ModelVersion = decision.Opinion?.Version,
@@ -196,7 +197,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
                 amount,
                 LastAt = open.LastAt.UtcDateTime,
                 at = payment.AttemptedAt.UtcDateTime,
-                codes = decision.Reasons.Select(reason => reason.Code).Concat(open.ReasonCodes).ToArray(),
+                codes = ToldReasons.Of(decision.Reasons).Select(one => one.Code).Concat(open.ReasonCodes).ToArray(),
                 suspicion.DedupBase,
                 ringId = suspicion.Campaign?.RingId,
                 ringCustomers = suspicion.Campaign?.Customers.Count,
@@ -207,7 +208,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         return AlertNews.Of(now.ToUpdate(change, decision.DecidedAt) with
         {
             PaymentId = decision.PaymentId,
-            Reasons = decision.Reasons,
+            Reasons = ToldReasons.Of(decision.Reasons),
         });
     }
 

@@ -53,6 +53,28 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
     }
 
     [Fact]
+    public async Task An_unusual_amount_is_told_once_and_the_decision_keeps_all_that_it_rests_on()
+    {
+        string[] names = ["amount_over_customer_habit", "customer_payments_1d", "amount"];
+        await ServeAsync(151, PlantedFraudModel.Make(4, 0.99, 0.001, _now.AddDays(-10), names: names));
+        for (var days = 23; days > 20; days--)
+        {
+            await DecideAsync($"usual-{days}", 2_000, at: _now.AddDays(-days), customer: "usual");
+        }
+
+        var decision = await DecideAsync("unusual-1", Suspicious, customer: "usual");
+
+        Assert.Equal(["model:amount_over_customer_habit", "amount_unusual"], decision.Reasons.Select(one => one.Code));
+        Assert.True(await IsSameAsync("unusual-1"));
+        var told = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "unusual-1");
+        Assert.Equal("amount_unusual", Assert.Single(told.Reasons).Code);
+        var answer = await _client.GetFromJsonAsync<JsonElement>("/v1/decisions/unusual-1");
+        var alert = await _client.GetFromJsonAsync<JsonElement>($"/v1/alerts/{decision.AlertId}");
+        Assert.All([answer, alert.GetProperty("raised")], one => Assert.Equal(
+            told.Reasons, one.GetProperty("reasons").Deserialize<FraudReason[]>(JsonSerializerOptions.Web)));
+    }
+
+    [Fact]
     public async Task A_challenger_is_asked_and_has_no_effect()
     {
         await ServeAsync(201, Model());
@@ -71,6 +93,7 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
         Assert.Equal(201, models.GetProperty("champion").GetProperty("version").GetInt32());
         Assert.Equal(201, models.GetProperty("serving").GetInt32());
         Assert.Equal(202, models.GetProperty("challenger").GetProperty("version").GetInt32());
+        Assert.Equal(1, models.GetProperty("challenge").GetProperty("asked").GetInt32());
         Assert.Equal(1, models.GetProperty("challenge").GetProperty("block").GetInt32());
         Assert.Equal(1, models.GetProperty("challenge").GetProperty("differing").GetInt32());
 
@@ -262,9 +285,10 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
         Models(fixture.First).Fallback == expected && Models(fixture.Second).Fallback == expected));
 
     private Task<Decision> DecideAsync(
-        string id, long amount, ServiceHost? host = null, DateTimeOffset? at = null) =>
+        string id, long amount, ServiceHost? host = null, DateTimeOffset? at = null, string? customer = null) =>
         (host ?? fixture.First).Services.GetRequiredService<DecisionStore>().DecideAsync(
-            FraudFixture.Payment(id, $"c-{id}", $"d-{id}", at ?? TimeProvider.System.GetUtcNow()) with
+            FraudFixture.Payment(
+                id, $"c-{customer ?? id}", $"d-{customer ?? id}", at ?? TimeProvider.System.GetUtcNow()) with
             {
                 Amount = new Money
                 {

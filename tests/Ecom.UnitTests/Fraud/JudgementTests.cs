@@ -86,6 +86,20 @@ public sealed class JudgementTests
         Assert.Equal("First payment on this device.", Assert.Single(isNew).Text);
     }
 
+    [Theory]
+    [InlineData("amount_unusual model:amount model:amount_over_customer_mean", "amount_unusual model:amount")]
+    [InlineData("model:amount_over_customer_habit device_ring amount_unusual", "device_ring amount_unusual")]
+    [InlineData(
+        "model:amount_over_customer_max model:amount model:amount_over_customer_habit",
+        "model:amount_over_customer_max model:amount")]
+    public void Of_reasons_that_compare_the_amount_with_the_customers_past_one_is_told(string codes, string told)
+    {
+        FraudReason[] reasons =
+            [.. codes.Split(' ').Select(code => new FraudReason { Code = code, Text = "", Value = 1, Threshold = 1 })];
+
+        Assert.Equal(told.Split(' '), ToldReasons.Of(reasons).Select(reason => reason.Code));
+    }
+
     private static Assessment Ask(long amount) =>
         _model.Assess(new Dictionary<string, double?> { ["amount"] = amount }, _policy, amount);
 
