@@ -40,8 +40,6 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
     {
         var data = DataOf(root);
         var type = CleanText.Clean(root.FindText("type"));
-        var isWhole = data.FindText("event") is not null
-            || (data.FindText("type") is not null && data.Find("properties").ValueKind == JsonValueKind.Object);
         return RawJson.Write(to =>
         {
             to.WriteStartObject();
@@ -55,7 +53,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
                 to.Copy("timestamp", root.Find("time"));
             }
 
-            if (isWhole)
+            if (IsWhole(data))
             {
                 foreach (var (name, value) in data.Entries())
                 {
@@ -70,6 +68,14 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
             to.WriteEndObject();
         });
     }
+
+    // An event in Segment's format, not just its properties, of which one may be called "type" too.
+    private static bool IsWhole(JsonElement data) => data.FindText("event") is not null || data.FindText("type") switch
+    {
+        null => false,
+        "identify" => true,
+        _ => data.Find("properties").ValueKind == JsonValueKind.Object,
+    };
 
     // JSON may come as text, or as bytes in base64.
     private static JsonElement DataOf(JsonElement root)

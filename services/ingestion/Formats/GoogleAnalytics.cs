@@ -68,7 +68,24 @@ internal static class GoogleAnalytics
             .Take(most + 1)
             .Select((pair, i) => RawJson.Write(to => WriteEvent(
                 to, root, pair.one, pair.product, request is null ? null : $"{request}-{i}")));
+        if (GoogleUser.IsDescribed(root))
+        {
+            events = events.Append(
+                RawJson.Write(to => WriteIdentify(to, root, request is null ? null : $"{request}-user")));
+        }
+
         return new Batch([.. events], null, null);
+    }
+
+    private static void WriteIdentify(Utf8JsonWriter to, JsonElement request, string? messageId)
+    {
+        to.WriteStartObject();
+        to.WriteString("type", "identify");
+        WriteEnvelope(to, request, one: default, messageId);
+        to.WriteStartObject("traits");
+        GoogleUser.WriteTraits(to, request);
+        to.WriteEndObject();
+        to.WriteEndObject();
     }
 
     private static void WriteEvent(
@@ -83,19 +100,7 @@ internal static class GoogleAnalytics
             to.WriteString("event", _events.GetValueOrDefault(name, name));
         }
 
-        if (messageId is not null)
-        {
-            to.WriteString("messageId", messageId);
-        }
-
-        to.Copy("userId", Shared(request, "user_id"));
-        to.Copy("anonymousId", First(Shared(request, "client_id"), Shared(request, "app_instance_id")));
-        WriteTime(to, First(Shared(one, "timestamp_micros"), Shared(request, "timestamp_micros")));
-        to.WriteStartObject("context");
-        to.Copy("ip", Shared(request, "ip_override"));
-        to.Copy("userAgent", Shared(request, "user_agent"));
-        to.Copy("sessionId", Shared(parameters, "session_id"));
-        to.WriteEndObject();
+        WriteEnvelope(to, request, one, messageId);
         to.WriteStartObject("properties");
         if (product.ValueKind == JsonValueKind.Undefined)
         {
@@ -108,6 +113,23 @@ internal static class GoogleAnalytics
         }
 
         to.WriteEndObject();
+        to.WriteEndObject();
+    }
+
+    private static void WriteEnvelope(Utf8JsonWriter to, JsonElement request, JsonElement one, string? messageId)
+    {
+        if (messageId is not null)
+        {
+            to.WriteString("messageId", messageId);
+        }
+
+        to.Copy("userId", Shared(request, "user_id"));
+        to.Copy("anonymousId", First(Shared(request, "client_id"), Shared(request, "app_instance_id")));
+        WriteTime(to, First(Shared(one, "timestamp_micros"), Shared(request, "timestamp_micros")));
+        to.WriteStartObject("context");
+        to.Copy("ip", Shared(request, "ip_override"));
+        to.Copy("userAgent", Shared(request, "user_agent"));
+        to.Copy("sessionId", Shared(one.Find("params"), "session_id"));
         to.WriteEndObject();
     }
 

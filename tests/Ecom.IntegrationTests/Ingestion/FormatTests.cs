@@ -36,6 +36,25 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     }
 
     [Fact]
+    public async Task What_google_says_of_a_known_user_identifies_them_and_only_granted_is_granted()
+    {
+        const string Said = """
+            "user_properties":{"city":{"value":"Cork"},"gender":"odd"},"events":[{"name":"view_cart"}],
+            "consent":{"ad_user_data":"GRANTED","ad_personalization":"DENIED","other":7}
+            """;
+
+        var known = await new SentRequest(Google, $$"""{"user_id":"google-cy",{{Said}}}""").ToAsync(ingestion.Service);
+
+        Assert.Equal((200, "accepted", "accepted"), (known.Status, known.StatusOf(0), known.StatusOf(1)));
+        var identified = await BodyAsync("google-cy", "CustomerIdentified");
+        Assert.Equal("Cork", identified.GetProperty("city").GetString());
+        Assert.Equal(
+            ["ad_user_data True", "ad_personalization False", "other False"],
+            identified.GetProperty("consents").EnumerateArray()
+                .Select(consent => $"{consent.GetProperty("purpose")} {consent.GetProperty("granted")}"));
+    }
+
+    [Fact]
     public async Task Each_product_that_google_tells_of_at_once_has_a_view()
     {
         var reply = await new SentRequest(Google, """
