@@ -23,7 +23,7 @@ internal static class OrderQuery
                 select from shop_events c
                 where e.kind = 'OrderPlaced' and c.kind = 'OrderCancelled' and c.reference = e.reference
                     and c.at < $2),
-            coalesce(refunds.amount, 0)
+            coalesce(refunds.amount, 0), e.list_amount, e.cost, e.coupon
         from shop_events e
         left join identities i on e.customer is null and i.anonymous = e.anonymous
         left join refunds on e.kind = 'OrderPlaced' and refunds.order_id = e.reference
@@ -54,5 +54,8 @@ internal static class OrderQuery
         ProductId = row.GetString(7),
         Quantity = row.GetInt64(8),
         Amount = row.GetInt64(6),
+        ListAmount = row.GetFieldValue<long?>(11),
+        Cost = row.GetFieldValue<long?>(12),
+        Coupon = row.IsDBNull(13) ? null : row.GetString(13),
     };
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Ecom.FeatureStore.Storage;
 
 /// <summary>One order; a line of the NDJSON answer.</summary>
@@ -35,4 +37,16 @@ internal sealed record OrderRowLine
 
     /// <summary>Units times price, minor units of the base currency.</summary>
     public required long Amount { get; init; }
+
+    /// <summary>Units times list price, minor units of the base currency; absent if the shop stated none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? ListAmount { get; init; }
+
+    /// <summary>What the units cost the shop, minor units of the base currency; absent if it did not say.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Cost { get; init; }
+
+    /// <summary>Code that lowered the price; absent if there was none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Coupon { get; init; }
 }

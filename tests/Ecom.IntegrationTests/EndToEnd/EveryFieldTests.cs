@@ -2,8 +2,9 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Dapper;
+using System.Text.RegularExpressions;
 using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.FeatureStore;
@@ -13,7 +14,6 @@ using Ecom.Profiling;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.AspNetCore.Builder;
-using Npgsql;
 using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
@@ -26,7 +26,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
     private static readonly string[] _queues =
     [
         .. Of("feature-store", "interactions-recorded", "custom-events-recorded", "order-placed", "payment-attempted",
-            "customer-identified", "customer-erased"),
+            "customer-identified", "customer-erased", "product-changed"),
         .. Of("fraud", "interactions-recorded", "custom-events-recorded", "order-placed", "payment-attempted",
             "customer-identified", "customer-erased"),
         .. Of("profiling", "interactions-recorded", "custom-events-recorded", "order-placed", "customer-identified",
@@ -37,9 +37,10 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
     private static readonly string[] _unstated = ["Backfill", "TraceParent"];
 
     private readonly Dictionary<string, ServiceHost> _hosts = [];
-    private readonly Dictionary<string, NpgsqlDataSource> _databases = [];
     private Uri _virtualHost = null!;
     private string _redis = null!;
+
+    private FieldStations Stations => new(_hosts);
 
     public async Task InitializeAsync()
     {
@@ -57,48 +58,79 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         {
             await host.DisposeAsync();
         }
-
-        foreach (var database in _databases.Values)
-        {
-            await database.DisposeAsync();
-        }
     }
 
     [Fact]
     public async Task Every_field_goes_from_the_sender_to_log_history_training_and_export_and_is_forgotten()
     {
-        await SendAsync("""
-            {"type":"track","event":"Newsletter Signed Up","anonymousId":"b1","properties":{"list":"spring"}}
-            """, """
-            {"type":"identify","userId":"ann","anonymousId":"b1",
-             "traits":{"consents":[{"purpose":"marketing","granted":true}]}}
-            """);
+        var before = await Stations.ReadAllTablesAsync();
+        using var client = _hosts["ingestion"].CreateClient("ingest");
+        var senders = new FieldSenders(client);
+        await senders.SignUpAsync();
         const string Counted = "customer_event_newsletter_signed_up_30d";
         await ReadAsync("fraud", "fraud", "/v1/features/customer/ann", read => Is(read["features"]![Counted], 1));
         await ReadAsync(
             "feature_store", "read", $"/v1/features/customer/ann?names={Counted}",
             read => Is(read["features"]![0]!["value"], 1));
 
-        await SendAsync(Stated("Order Completed", Order), Stated("Payment Attempted", Payment), Stated("Quiz", Quiz));
+        await senders.SendAsync();
 
         await ReadAsync("fraud", "fraud", "/v1/decisions/p-1", decision =>
             decision["reasons"]!.AsArray().Any(reason => reason!["code"]!.GetValue<string>() == "signed_up"));
-        await CheckExportAsync();
-        await CheckHistoryAsync();
-        await CheckTrainingAsync();
+        await HoldsAsync(() => FindMissingAsync(SentFields.All));
+        await CheckMessagesAsync();
+        Assert.DoesNotContain(
+            (await Stations.ReadTrainingAsync())["payment"], vector => vector.AsObject().ContainsKey(SignedUp));
         await CheckAudienceAsync();
-        await CheckErasureAsync();
+        await CheckErasureAsync(before);
     }
 
-    // Whoever adds a field to a message states it here too, or reads here that it is lost on the way.
-    private async Task CheckExportAsync()
+    private static Task<string> HoldsAsync(Func<Task<string[]>> findFaults) =>
+        Eventually.ReadAsync(async () => string.Join('\n', await findFaults()), faults => faults.Length == 0);
+
+    private async Task<List<(string Where, string?[] Values, Place Place)>> LookUpAsync(IEnumerable<SentField> fields)
     {
-        var export = await ReadAsync("ingestion", "admin", "/v1/customers/ann/export", _ => true);
-        var bodies = export!["events"]!.AsArray().ToLookup(
-            one => one!["kind"]!.GetValue<string>(), one => one!["body"]!.AsObject());
+        (string Name, ILookup<string, JsonNode> Rows, Func<SentField, Place> PlaceOf)[] stations =
+        [
+            ("log", await Stations.ReadLogAsync(), field => field.Log),
+            ("history", await Stations.ReadHistoryAsync(), field => field.History),
+            ("training", await Stations.ReadTrainingAsync(), field => field.Training),
+            ("export", await Stations.ReadExportAsync(), field => field.Export),
+        ];
+        return
+        [
+            .. from field in fields
+               from station in stations
+               let place = station.PlaceOf(field)
+               where place.WhyNot is null
+               select ($"{field.Name} in {station.Name}", place.ValuesIn(station.Rows), place),
+        ];
+    }
+
+    private async Task<string[]> FindMissingAsync(IEnumerable<SentField> fields) =>
+    [
+        .. (await LookUpAsync(fields))
+            .Where(found => !found.Values.SequenceEqual(
+                Enumerable.Repeat(found.Place.Value, RowsOf(found.Where, found.Place))))
+            .Select(found => $"{found.Where}: {JsonSerializer.Serialize(found.Values)}, not "
+                + $"{RowsOf(found.Where, found.Place)} times {found.Place.Value}"),
+    ];
+
+    // Each sender makes a row of its own, but of a product or customer there is one; two services export the customer.
+    private static int RowsOf(string where, Place place) => place.Path.Split('.')[0] switch
+    {
+        "ProductChanged" or "product" or "consent" => 1,
+        "customer" => where.EndsWith("export", StringComparison.Ordinal) ? 2 : 1,
+        _ => FieldSenders.Count,
+    };
+
+    // Whoever adds a field to a message states it here too, or reads here that it is lost on the way.
+    private async Task CheckMessagesAsync()
+    {
+        var export = await Stations.ReadExportAsync();
         foreach (var message in new[] { typeof(OrderPlaced), typeof(PaymentAttempted), typeof(CustomEvent) })
         {
-            var body = bodies[message.Name].Last();
+            var body = export[message == typeof(CustomEvent) ? "Quiz" : message.Name].First();
             Assert.All(
                 message.GetProperties().Where(property => !_unstated.Contains(property.Name)),
                 property => Assert.True(
@@ -108,49 +140,13 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         }
     }
 
-    private async Task CheckHistoryAsync()
-    {
-        const string Sql = """
-            select row_to_json(e)::text from shop_events e where customer = 'ann' and kind = @kind order by line limit 1
-            """;
-
-        async Task<JsonNode> RowAsync(string kind) => JsonNode.Parse(await Eventually.ReadAsync(
-            () => ScalarAsync<string?>("feature_store", Sql, new { kind }), row => row is not null) ?? "{}")!;
-        var payment = await RowAsync("PaymentAttempted");
-        Assert.Equal(
-            ["411111", "prepaid", "mismatch", "match", "failed", "5000", "3"],
-            new[]
-            {
-                "card_bin", "card_funding", "address_check", "code_check", "authentication", "gift_cards", "quantity",
-            }.Select(column => payment[column]?.ToString()));
-        Assert.Equal("GIFT", (await RowAsync("ProductPaidFor"))["product"]!.ToString());
-        Assert.Equal("SPRING", (await RowAsync("ProductBought"))["coupon"]!.ToString());
-        Assert.Equal("Quiz", (await RowAsync("CustomEvent"))["name"]!.ToString());
-    }
-
-    private async Task CheckTrainingAsync()
-    {
-        using var client = _hosts["fraud"].CreateClient("ops");
-        var lines = (await client.GetStringAsync("/v1/history/payments")).Trim().Split('\n');
-        var names = JsonNode.Parse(lines[0])!["names"]!.AsArray().Select(name => name!.GetValue<string>()).ToArray();
-        var values = JsonNode.Parse(lines[1])!["values"]!.AsArray();
-        Assert.Equal(
-            [1, 0, 1, 0, 0, 0.5, 3],
-            new[]
-            {
-                "card_is_prepaid", "card_is_debit", "address_check_failed", "code_check_failed", "is_authenticated",
-                "gift_card_share", "goods_units",
-            }.Select(name => values[Array.IndexOf(names, name)]!.GetValue<double>()));
-        Assert.DoesNotContain(SignedUp, names);
-    }
-
     private async Task CheckAudienceAsync()
     {
         using var client = _hosts["profiling"].CreateClient("read");
         async Task<long> SizeAsync(string condition)
         {
             using var answer = await client.PostAsJsonAsync(
-                "/v1/audiences/preview", new { purpose = "marketing", condition });
+                "/v1/audiences/preview", new { purpose = "ad_personalization", condition });
             return (await answer.Content.ReadFromJsonAsync<JsonNode>())!["size"]!.GetValue<long>();
         }
 
@@ -158,59 +154,35 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(0, await SizeAsync($"{SignedUp} >= 2"));
     }
 
-    private async Task CheckErasureAsync()
+    private async Task CheckErasureAsync(IReadOnlyList<string> before)
     {
         using var client = _hosts["ingestion"].CreateClient("admin");
         using var erased = await client.PostAsync("/v1/customers/ann/erase", null);
         Assert.Equal(HttpStatusCode.Accepted, erased.StatusCode);
 
-        (string Service, string Table)[] tables =
+        SentField[] personal = [.. SentFields.All.Where(field => field.Stays is null)];
+
+        // Short values and "true" are in any table.
+        var traces = personal.SelectMany(field => new[] { field.Log.Value, field.History.Value })
+            .Where(value => value.Length > 3 && value != "true").Append("ann").Append("b1");
+        var trace = new Regex($@"(?<![\w.-])({string.Join('|', traces)})(?![\w-])");
+        var emptied = new Regex(
+            @"^(ingestion\.events|feature_store\.shop_events|fraud\.decisions|profiling\.(custom_events|customers)) ");
+        bool HasTrace(string row) => trace.Matches(row).Any(found =>
+            !SentFields.Nameless.Any(kept => kept.Table == row.Split(' ')[0] && kept.Value == found.Value));
+        await HoldsAsync(async () =>
         [
-            ("ingestion", "events"), ("feature_store", "shop_events"), ("fraud", "decisions"),
-            ("profiling", "custom_events"), ("profiling", "customers"),
-        ];
-        foreach (var (service, table) in tables)
-        {
-            Assert.Equal(0, await Eventually.ReadAsync(
-                () => ScalarAsync<long>(service, $"select count(*) from {table}"), count => count == 0));
-        }
+            .. (await LookUpAsync(personal)).Where(found => found.Values.Length > 0).Select(found => found.Where),
+            .. (await Stations.ReadAllTablesAsync()).Except(before).Where(row => HasTrace(row)
+                || (emptied.IsMatch(row) && !row.Contains(nameof(ProductChanged), StringComparison.Ordinal))),
+        ]);
+        Assert.Empty(await FindMissingAsync(SentFields.All.Except(personal)));
     }
-
-    private const string Order = """
-        "order_id":"o-1","total":50,"country":"GB","coupon":"SPRING",
-        "products":[{"product_id":"GIFT","price":25,"quantity":2,"list_price":30,"cost":5,"coupon":"SPRING"}]
-        """;
-
-    private const string Payment = """
-        "payment_id":"p-1","order_id":"o-1","amount":100,"card_number":"4111111111111111","card_country":"GB",
-        "email":"ann@example.org","billing_country":"GB","shipping_country":"FR","billing_address":"1 High St",
-        "shipping_address":"2 High St","terminal_id":"t-1","succeeded":true,"card_funding":"prepaid","avs_result":"N",
-        "cvc_result":"M","three_ds_result":"failed",
-        "products":[{"product_id":"GIFT","price":25,"quantity":2,"gift_card":true},{"product_id":"tea","price":50}]
-        """;
-
-    private const string Quiz = "\"product_id\":\"tea\",\"answer\":\"green\"";
-
-    private static string Stated(string name, string properties) => $$$"""
-        {"type":"track","event":"{{{name}}}","userId":"ann","anonymousId":"b1","context":{"ip":"203.0.113.7",
-         "device":{"id":"d-1"},"sessionId":"s-1","country":"GB"},"properties":{{{{properties}}}}}
-        """;
 
     private static IEnumerable<string> Of(string service, params string[] messages) =>
         messages.Select(message => $"{service}-{message}");
 
     private static bool Is(JsonNode? value, double wanted) => value?.GetValue<double>() == wanted;
-
-    private async Task SendAsync(params string[] events)
-    {
-        using var client = _hosts["ingestion"].CreateClient("ingest");
-        using var body = new StringContent(
-            $$"""{"batch":[{{string.Join(',', events)}}]}""", System.Text.Encoding.UTF8, "application/json");
-        using var answer = await client.PostAsync("/v1/batch", body);
-        var verdicts = await answer.Content.ReadFromJsonAsync<JsonNode>();
-        Assert.True(verdicts!["accepted"]!.GetValue<int>() == events.Length, verdicts.ToJsonString());
-        Assert.DoesNotContain("ignored", verdicts.ToJsonString(), StringComparison.Ordinal);
-    }
 
     private async Task StartAsync(string schema, Action<WebApplicationBuilder> add, Action<WebApplication> map)
     {
@@ -226,6 +198,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         };
         if (schema == "ingestion")
         {
+            configuration["Ingestion:Traits:0"] = "loyalty_level";
             foreach (var (position, queue) in _queues.Index())
             {
                 configuration[$"Messaging:Subscribers:{position}"] = queue;
@@ -239,13 +212,6 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         }
 
         _hosts[schema] = await ServiceHost.StartAsync(add, map, configuration);
-        _databases[schema] = NpgsqlDataSource.Create(database);
-    }
-
-    private async Task<T> ScalarAsync<T>(string service, string sql, object? parameters = null)
-    {
-        await using var connection = await _databases[service].OpenConnectionAsync();
-        return (await connection.ExecuteScalarAsync<T>(sql, parameters))!;
     }
 
     private Task<JsonNode?> ReadAsync(string service, string scope, string path, Func<JsonNode, bool> fits)
