@@ -186,7 +186,7 @@ internal static class DemoDisplay
                 Text(alert["customerId"]),
                 Text(alert["decision"]),
                 Number(alert["score"], "0.00"),
-                Markup.Escape(AlertReasons.Of(alert["reasons"])));
+                Markup.Escape(string.Join("; ", alert["reasons"].Rows().Select(reason => reason["text"]))));
         }
 
         AnsiConsole.Write(table);
