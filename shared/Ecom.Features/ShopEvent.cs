@@ -303,7 +303,7 @@ public sealed record ShopEvent
     /// </summary>
     public long? Cost { get; init; }
 
-    /// <summary>Code that lowered the price of a line; null if none was stated.</summary>
+    /// <summary>Code that lowered the price of a line, or the codes of an order with commas; null if none.</summary>
     public string? Coupon { get; init; }
 
     /// <summary>Units; null if it is about none.</summary>

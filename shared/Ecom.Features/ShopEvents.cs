@@ -67,6 +67,7 @@ public static class ShopEvents
             ShippingCountry = message.Country,
             Amount = message.Total.BaseAmount,
             Quantity = message.Lines.Sum(line => (long)line.Quantity),
+            Coupon = message.Coupons.Count == 0 ? null : string.Join(',', message.Coupons),
             Backfill = message.Backfill,
         };
         return [whole, .. Lines(whole, ShopEventKind.ProductBought, message.Lines)];

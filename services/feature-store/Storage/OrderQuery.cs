@@ -44,6 +44,7 @@ internal static class OrderQuery
             Amount = row.GetInt64(6),
             Cancelled = row.GetBoolean(9),
             Refunded = row.GetInt64(10),
+            Coupon = row.IsDBNull(13) ? null : row.GetString(13),
             Lines = [],
         };
     }

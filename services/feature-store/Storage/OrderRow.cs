@@ -25,6 +25,10 @@ internal sealed record OrderRow
     /// </summary>
     public required long Refunded { get; init; }
 
+    /// <summary>Codes of the whole order, with commas between them; absent if there was none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Coupon { get; init; }
+
     public required IReadOnlyList<OrderRowLine> Lines { get; init; }
 }
 

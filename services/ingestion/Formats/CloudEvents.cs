@@ -74,6 +74,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
     {
         null => false,
         "identify" => true,
+        "alias" => data.FindText("previousId") is not null,
         _ => data.Find("properties").ValueKind == JsonValueKind.Object,
     };
 

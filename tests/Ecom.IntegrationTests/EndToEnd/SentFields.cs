@@ -19,8 +19,7 @@ internal static class SentFields
         OfLine("cost", 0, new("cost.amount", "10723"), "cost", "cost", "21446"),
         OfLine("coupon", 0, new("coupon", "SPRING"), "coupon", "coupon", "SPRING"),
         OfEvent("coupon of an order", new("OrderPlaced.coupons.0", "WELCOME"),
-            Place.Nowhere("Only lines have a code there; profiling counts the order as discounted."),
-            Place.Nowhere("It is made of the history.")),
+            new("OrderPlaced.coupon", "WELCOME"), new("order.coupon", "WELCOME")),
 
         OfCatalogue("price", new("price.amount", "45555"), "amount",
             new("product.features.product_price_365d", "45555")),

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Formats;
@@ -93,5 +94,16 @@ public sealed class SenderHabitsTests
         var read = Read.Json(Encoding.UTF8.GetString(formats.Translate(json).Span));
 
         Assert.Equal("o1", Read.Message<OrderPlaced>(read).OrderId);
+    }
+
+    [Fact]
+    public void An_alias_in_a_cloud_event_links_its_two_ids()
+    {
+        var formats = new CloudEvents(new EventVocabulary(new MoneyConverter("GBP", []), Read.Personal, 10, []));
+        var json = """{"type":"com.example.signed-in","data":{"type":"alias","userId":"u","previousId":"a"}}"""u8;
+
+        var read = Read.Json(Encoding.UTF8.GetString(formats.Translate(json.ToArray()).Span));
+
+        Assert.Equal("a", Read.Message<CustomerIdentified>(read).AnonymousId);
     }
 }
