@@ -4,6 +4,7 @@ using OpenTelemetry;
 namespace Ecom.Console.Live;
 
 /// <summary>Looks at all sources at an interval and keeps the last look and the rates of the last minutes.</summary>
+/// <remarks>While no page is open it reads only the totals for the rates: the rest wakes every service.</remarks>
 internal sealed partial class LiveFeed(
     IServiceScopeFactory scopes, IOptions<ConsoleOptions> options, TimeProvider clock, ILogger<LiveFeed> logger)
     : BackgroundService
@@ -13,11 +14,12 @@ internal sealed partial class LiveFeed(
 
     private readonly Queue<RateSample> _history = new();
     private (DateTimeOffset At, IngestionTotals Totals)? _before;
+    private LiveSnapshot _rates = LiveSnapshot.Empty;
 
     /// <summary>The last look.</summary>
     public LiveSnapshot Current { get; private set; } = LiveSnapshot.Empty;
 
-    /// <summary>Raised after each look, on the feed's own thread.</summary>
+    /// <summary>Raised after each look, on the feed's own thread; whoever listens is watching.</summary>
     public event Action? Changed;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -44,26 +46,44 @@ internal sealed partial class LiveFeed(
         }
     }
 
+    /// <summary>The last look; a new one if nobody was watching.</summary>
+    public async Task<LiveSnapshot> OpenAsync(CancellationToken cancellation)
+    {
+        if (Changed is null && !(clock.GetUtcNow() - Current.TakenAt < options.Value.PollInterval))
+        {
+            await using var scope = scopes.CreateAsyncScope();
+            await LookAtAllAsync(scope.ServiceProvider.GetRequiredService<LiveSources>(), cancellation);
+        }
+
+        return Current;
+    }
+
     private async Task LookAsync(CancellationToken cancellation)
     {
         await using var scope = scopes.CreateAsyncScope();
         var sources = scope.ServiceProvider.GetRequiredService<LiveSources>();
+        var totals = await sources.ReadTotalsAsync(cancellation);
+        Remember(clock.GetUtcNow(), totals);
+        _rates = LiveSnapshot.Empty with { Totals = totals, History = [.. _history] };
+        if (Changed is not null)
+        {
+            await LookAtAllAsync(sources, cancellation);
+            Changed?.Invoke();
+        }
+    }
+
+    private async Task LookAtAllAsync(LiveSources sources, CancellationToken cancellation)
+    {
         var services = sources.ReadServicesAsync(cancellation);
-        var totals = sources.ReadTotalsAsync(cancellation);
         var recent = sources.ReadRecentAsync(cancellation);
         var rejects = sources.ReadRejectsAsync(cancellation);
-
-        Remember(clock.GetUtcNow(), await totals);
-        Current = new LiveSnapshot
+        Current = _rates with
         {
             TakenAt = clock.GetUtcNow(),
             Services = await services,
-            Totals = await totals,
             Recent = await recent,
             Rejects = await rejects,
-            History = [.. _history],
         };
-        Changed?.Invoke();
     }
 
     private void Remember(DateTimeOffset now, IngestionTotals? totals)
