@@ -85,6 +85,9 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
                 [
                     Path.Combine(programs, "initdb"), "-D", unfinished, "-U", "postgres", "--auth=scram-sha-256",
                     "--pwfile=" + passwordPath, "--encoding=UTF8", "--locale=C.UTF-8", "--no-instructions",
+
+                    // The same order as C.UTF-8, but PostgreSQL knows that it may compare bytes.
+                    "--lc-collate=C",
                 ],
                 cancellation);
         }
