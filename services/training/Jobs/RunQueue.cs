@@ -32,6 +32,7 @@ internal sealed partial class RunQueue(
     private async Task WorkAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(options.Value.PollInterval);
+        var outage = new Outage();
         while (!stoppingToken.IsCancellationRequested)
         {
             try
@@ -40,6 +41,7 @@ internal sealed partial class RunQueue(
                 {
                 }
 
+                outage.TryEnd();
                 await timer.WaitForNextTickAsync(stoppingToken);
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -48,7 +50,11 @@ internal sealed partial class RunQueue(
             }
             catch (Exception error)
             {
-                LogFailed(error);
+                if (outage.IsNews(error))
+                {
+                    LogFailed(error);
+                }
+
                 await Task.Delay(options.Value.PollInterval, TimeProvider.System, CancellationToken.None);
             }
         }

@@ -12,23 +12,31 @@ namespace Ecom.ServiceDefaults.Jobs;
 /// <param name="logger">Where a failed read is logged.</param>
 public abstract partial class Follower(string what, TimeSpan interval, ILogger logger) : BackgroundService
 {
-    /// <summary>Reads what is new and takes it over. What it throws is logged, and it is called again.</summary>
+    /// <summary>Reads what is new and takes it over. What it throws is logged once; it is called again.</summary>
     protected abstract Task FollowAsync(CancellationToken cancellation);
 
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(interval);
+        var outage = new Outage();
         do
         {
             try
             {
                 await FollowAsync(stoppingToken);
+                if (outage.TryEnd())
+                {
+                    LogFresh(what);
+                }
             }
             catch (Exception error) when (!stoppingToken.IsCancellationRequested)
             {
                 // A time-out is a cancellation too, and must not end the service.
-                LogStale(what, error.Message);
+                if (outage.IsNews(error))
+                {
+                    LogStale(what, error.Message);
+                }
             }
         }
         while (await timer.WaitForNextTickAsync(stoppingToken));
@@ -36,4 +44,7 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot read {What}, keeping the last known state: {Reason}")]
     private partial void LogStale(string what, string reason);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Can read {What} again")]
+    private partial void LogFresh(string what);
 }

@@ -29,11 +29,16 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(interval);
+        var outage = new Outage();
         do
         {
             try
             {
                 await RunIfFreeAsync(stoppingToken);
+                if (outage.TryEnd())
+                {
+                    LogWorking(name);
+                }
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {
@@ -41,7 +46,10 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
             }
             catch (Exception error)
             {
-                LogFailed(error, name);
+                if (outage.IsNews(error))
+                {
+                    LogFailed(error, name);
+                }
             }
         }
         while (await WaitAsync(timer, stoppingToken));
@@ -76,4 +84,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Job {Job} failed, trying again")]
     private partial void LogFailed(Exception error, string job);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Job {Job} works again")]
+    private partial void LogWorking(string job);
 }

@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.Jobs;
 using MassTransit;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -26,12 +27,14 @@ internal sealed partial class ConsumerWatch(
     {
         var patience = options.Value.ConsumerPatience;
         long? since = null;
+        var outage = new Outage(clock);
         using var timer = new PeriodicTimer(patience / 6, clock);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             try
             {
                 var unread = await FindUnreadAsync(stoppingToken);
+                outage.TryEnd();
                 since = unread is null ? null : since ?? clock.GetTimestamp();
                 if (since is { } begin && clock.GetElapsedTime(begin) >= patience)
                 {
@@ -51,7 +54,10 @@ internal sealed partial class ConsumerWatch(
             {
                 // Mostly the broker is down, and nobody can read.
                 since = null;
-                LogNotKnown(error.Message);
+                if (outage.IsNews(error))
+                {
+                    LogNotKnown(error.Message);
+                }
             }
         }
     }

@@ -20,6 +20,7 @@ namespace Ecom.ServiceDefaults.Messaging;
 internal sealed partial class OutboxRelay(
     NpgsqlDataSource database,
     Outbox outbox,
+    OutboxWatch watch,
     Broker broker,
     SubscriberGate gate,
     IOptions<MessagingOptions> options,
@@ -129,7 +130,7 @@ internal sealed partial class OutboxRelay(
                         .Select(_ => HelpAsync(cancellation)));
                 }
 
-                await listener.WaitAsync(_pollInterval, cancellation);
+                await WaitForRowsAsync(listener, cancellation);
             }
         }
         finally
@@ -138,6 +139,14 @@ internal sealed partial class OutboxRelay(
         }
 
         await unconfirmed;
+    }
+
+    // Rows come without a notification when another replica died with them: the watch sees those.
+    private async Task WaitForRowsAsync(NpgsqlConnection listener, CancellationToken cancellation)
+    {
+        while (!await listener.WaitAsync(_pollInterval, cancellation) && watch.Rows == 0 && gate.IsOpen)
+        {
+        }
     }
 
     // A backlog: workers until none is left.

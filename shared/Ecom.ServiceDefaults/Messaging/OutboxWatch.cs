@@ -1,5 +1,5 @@
 using System.Diagnostics.Metrics;
-using Microsoft.Extensions.Hosting;
+using Ecom.ServiceDefaults.Jobs;
 using Microsoft.Extensions.Logging;
 
 namespace Ecom.ServiceDefaults.Messaging;
@@ -8,9 +8,9 @@ namespace Ecom.ServiceDefaults.Messaging;
 /// Looks each second how many messages wait in the outbox, and shows it as metrics. A look counts the rows: 20 ms for
 /// 200,000 of them, whose bodies it does not touch.
 /// </summary>
-public sealed partial class OutboxWatch(Outbox outbox, ILogger<OutboxWatch> logger) : BackgroundService
+public sealed class OutboxWatch(Outbox outbox, ILogger<OutboxWatch> logger)
+    : Follower("the outbox", TimeSpan.FromSeconds(1), logger)
 {
-    private static readonly TimeSpan _interval = TimeSpan.FromSeconds(1);
     private static readonly Meter _meter = new("Ecom.Messaging");
 
     private static readonly Gauge<long> _backlog = _meter.CreateGauge<long>(
@@ -25,27 +25,11 @@ public sealed partial class OutboxWatch(Outbox outbox, ILogger<OutboxWatch> logg
     public long Rows => Volatile.Read(ref _rows);
 
     /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task FollowAsync(CancellationToken cancellation)
     {
-        using var timer = new PeriodicTimer(_interval);
-        do
-        {
-            try
-            {
-                var backlog = await outbox.ReadBacklogAsync(stoppingToken);
-                Volatile.Write(ref _rows, backlog.Rows);
-                _backlog.Record(backlog.Rows);
-                _oldestAge.Record(backlog.OldestSeconds);
-            }
-            catch (Exception error) when (!stoppingToken.IsCancellationRequested)
-            {
-                // Writers meet the same fault, and report it.
-                LogUnknown(error.Message);
-            }
-        }
-        while (await timer.WaitForNextTickAsync(stoppingToken));
+        var backlog = await outbox.ReadBacklogAsync(cancellation);
+        Volatile.Write(ref _rows, backlog.Rows);
+        _backlog.Record(backlog.Rows);
+        _oldestAge.Record(backlog.OldestSeconds);
     }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The outbox cannot be read: {Reason}")]
-    private partial void LogUnknown(string reason);
 }

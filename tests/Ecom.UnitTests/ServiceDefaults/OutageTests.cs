@@ -1,0 +1,71 @@
+using System.Collections.Concurrent;
+using Ecom.ServiceDefaults.Jobs;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Ecom.UnitTests.ServiceDefaults;
+
+public sealed class OutageTests : ILogger
+{
+    private readonly ConcurrentQueue<string> _lines = [];
+
+    [Fact]
+    public async Task A_follower_says_once_that_it_fails_and_once_that_it_works_again()
+    {
+        using var follower = new Flaky(this, [false, true, true, true, false, false, true]);
+
+        await follower.StartAsync(default);
+        await follower.Done.Task;
+        await follower.StopAsync(default);
+
+        const string Failed = "Cannot read the rules, keeping the last known state: away";
+        Assert.Equal([Failed, "Can read the rules again", Failed], _lines);
+    }
+
+    [Fact]
+    public void Each_kind_of_failure_is_news_once_in_ten_minutes()
+    {
+        var clock = new FakeTimeProvider();
+        var outage = new Outage(clock);
+        Exception[] failures = [new IOException(), new TimeoutException(), new IOException(), new TimeoutException()];
+
+        Assert.Equal([true, true, false, false], failures.Select(outage.IsNews));
+        clock.Advance(TimeSpan.FromMinutes(9));
+        Assert.Equal([false, false, false, false], failures.Select(outage.IsNews));
+        clock.Advance(TimeSpan.FromMinutes(1));
+        Assert.Equal([true, true, false, false], failures.Select(outage.IsNews));
+    }
+
+    IDisposable? ILogger.BeginScope<TState>(TState state) => null;
+
+    bool ILogger.IsEnabled(LogLevel logLevel) => true;
+
+    void ILogger.Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter) => _lines.Enqueue(formatter(state, exception));
+
+    private sealed class Flaky(ILogger logger, bool[] fails)
+        : Follower("the rules", TimeSpan.FromMilliseconds(1), logger)
+    {
+        private int _reads;
+
+        public TaskCompletionSource Done { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        protected override async Task FollowAsync(CancellationToken cancellation)
+        {
+            if (_reads == fails.Length)
+            {
+                Done.SetResult();
+                await Task.Delay(Timeout.Infinite, cancellation);
+            }
+
+            if (fails[_reads++])
+            {
+                throw new IOException("away");
+            }
+        }
+    }
+}
