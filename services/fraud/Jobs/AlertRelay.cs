@@ -54,21 +54,23 @@ internal sealed partial class AlertRelay(EventLog events, Broker broker, Leases 
         {
             await channel.ExchangeDeclareAsync(
                 Exchange, ExchangeType.Topic, durable: true, cancellationToken: cancellation);
-            await DeclareQueueAsync(channel, DeadQueue, [], cancellation);
         }
 
+        await broker.DeclareKeepingQueueAsync(DeadQueue, cancellation);
         try
         {
             await using var channel = await broker.OpenChannelAsync(cancellation);
             var dead = new Dictionary<string, object?>
             {
+                ["x-queue-type"] = "quorum",
                 ["x-delivery-limit"] = MostDeliveries,
                 ["x-dead-letter-exchange"] = string.Empty,
                 ["x-dead-letter-routing-key"] = DeadQueue,
                 ["x-dead-letter-strategy"] = "at-least-once",
                 ["x-overflow"] = "reject-publish",
             };
-            await DeclareQueueAsync(channel, Queue, dead, cancellation);
+            await channel.QueueDeclareAsync(
+                Queue, durable: true, exclusive: false, autoDelete: false, dead, cancellationToken: cancellation);
         }
         catch (OperationInterruptedException error)
             when (error.ShutdownReason?.ReplyCode == Constants.PreconditionFailed)
@@ -78,19 +80,6 @@ internal sealed partial class AlertRelay(EventLog events, Broker broker, Leases 
 
         await using var binding = await broker.OpenChannelAsync(cancellation);
         await binding.QueueBindAsync(Queue, Exchange, "alert.#", cancellationToken: cancellation);
-    }
-
-    private static Task DeclareQueueAsync(
-        IChannel channel, string queue, Dictionary<string, object?> arguments, CancellationToken cancellation)
-    {
-        arguments["x-queue-type"] = "quorum";
-        return channel.QueueDeclareAsync(
-            queue,
-            durable: true,
-            exclusive: false,
-            autoDelete: false,
-            arguments: arguments,
-            cancellationToken: cancellation);
     }
 
     // Mandatory: an alert that no queue took fails here and is tried again, once the queue is declared.

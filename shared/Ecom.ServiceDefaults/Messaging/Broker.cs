@@ -58,6 +58,31 @@ public sealed class Broker(IConfiguration configuration, ServiceIdentity identit
             cancellation);
     }
 
+    /// <summary>
+    /// Declares a quorum queue that keeps a message however often it is given back: the last place of what failed.
+    /// One that exists with other arguments stays as it is, since no client can change them.
+    /// </summary>
+    public async Task DeclareKeepingQueueAsync(string queue, CancellationToken cancellation)
+    {
+        // Without a limit RabbitMQ 4 takes 20. Not its -1 for "none": RabbitMQ 3 then drops at the first return.
+        var arguments = new Dictionary<string, object?>
+        {
+            ["x-queue-type"] = "quorum",
+            ["x-delivery-limit"] = int.MaxValue,
+        };
+        try
+        {
+            await using var channel = await OpenChannelAsync(cancellation);
+            await channel.QueueDeclareAsync(
+                queue, durable: true, exclusive: false, autoDelete: false, arguments, cancellationToken: cancellation);
+        }
+        catch (OperationInterruptedException error)
+            when (error.ShutdownReason?.ReplyCode == Constants.PreconditionFailed)
+        {
+            // One of an earlier version: it serves as well as it did.
+        }
+    }
+
     /// <summary>Closes the connection.</summary>
     public async ValueTask DisposeAsync()
     {

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using Dapper;
 using Ecom.Fraud.Jobs;
+using Ecom.IntegrationTests.Messaging;
 using Ecom.Samples;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Messaging;
@@ -65,6 +66,7 @@ public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<Fr
         await Task.Delay(300);
         Assert.Equal(
             ["FraudAlertRaised 1 s-3", "FraudAlertRaised 1 s-4", "FraudAlertUpdated 2 s-5"], handled.Order());
+        await GivenBack.OftenAsync(channel, AlertRelay.DeadQueue);
         var dead = await Eventually.ReadAsync(
             () => channel.BasicGetAsync(AlertRelay.DeadQueue, autoAck: true), got => got is not null);
         Assert.Equal("not json", System.Text.Encoding.UTF8.GetString(dead!.Body.Span));

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.Options;
 using RabbitMQ.Client;
-using RabbitMQ.Client.Exceptions;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
@@ -47,15 +46,19 @@ internal sealed class FailureQueues(
             return;
         }
 
+        await using var channel = await broker.OpenChannelAsync(cancellation);
         foreach (var queue in Errors)
         {
-            await DeclareErrorsAsync(queue, cancellation);
+            await broker.DeclareKeepingQueueAsync(queue, cancellation);
+            await BindAsync(channel, queue, cancellation);
         }
 
-        await using var channel = await broker.OpenChannelAsync(cancellation);
         foreach (var (name, delay) in Delays)
         {
-            await DeclareAsync(channel, name, DelayArguments(delay), cancellation);
+            var arguments = DelayArguments(delay);
+            await channel.QueueDeclareAsync(
+                name, durable: true, exclusive: false, autoDelete: false, arguments, cancellationToken: cancellation);
+            await BindAsync(channel, name, cancellation);
         }
     }
 
@@ -85,29 +88,10 @@ internal sealed class FailureQueues(
         ["x-overflow"] = "reject-publish",
     };
 
-    // An error queue has no delivery limit: what exceeded it there would be dropped.
-    private async Task DeclareErrorsAsync(string queue, CancellationToken cancellation)
-    {
-        try
-        {
-            await using var channel = await broker.OpenChannelAsync(cancellation);
-            var arguments = new Dictionary<string, object?> { ["x-queue-type"] = "quorum" };
-            await DeclareAsync(channel, queue, arguments, cancellation);
-        }
-        catch (OperationInterruptedException error)
-            when (error.ShutdownReason?.ReplyCode == Constants.PreconditionFailed)
-        {
-            // One of an earlier version, with a limit: it serves as well as it did.
-        }
-    }
-
-    private static async Task DeclareAsync(
-        IChannel channel, string name, Dictionary<string, object?> arguments, CancellationToken cancellation)
+    private static async Task BindAsync(IChannel channel, string name, CancellationToken cancellation)
     {
         await channel.ExchangeDeclareAsync(
             name, ExchangeType.Fanout, durable: true, cancellationToken: cancellation);
-        await channel.QueueDeclareAsync(
-            name, durable: true, exclusive: false, autoDelete: false, arguments, cancellationToken: cancellation);
         await channel.QueueBindAsync(name, name, string.Empty, cancellationToken: cancellation);
     }
 }

@@ -1,0 +1,50 @@
+using Ecom.ServiceDefaults.Messaging.Failures;
+using Ecom.Testing.Infrastructure;
+using RabbitMQ.Client;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Messaging;
+
+/// <summary>An error queue is the last place of a message: it drops nothing, in no version of RabbitMQ.</summary>
+public sealed class ErrorQueueTests(Backends backends) : IClassFixture<Backends>
+{
+    private static readonly string _errors = FailureQueues.ErrorsOf(TrialService.Queue);
+
+    [Fact]
+    public async Task A_message_that_is_given_back_again_and_again_is_still_parked()
+    {
+        await using var service = await TrialService.StartAsync(backends, null, "00:00:00.100");
+        await service.StopAsync();
+        await using (var connection = await ConnectAsync(service.BrokerAddress))
+        {
+            await using var channel = await connection.CreateChannelAsync();
+            await channel.BasicPublishAsync(string.Empty, _errors, "failed"u8.ToArray());
+            await GivenBack.OftenAsync(channel, _errors);
+        }
+
+        await service.StartAsync();
+
+        await service.ReadErrorsAsync(1);
+    }
+
+    [Fact]
+    public async Task The_queue_of_an_earlier_version_serves_on_with_its_messages()
+    {
+        var broker = await backends.CreateVirtualHostAsync();
+        await using (var connection = await ConnectAsync(broker))
+        {
+            await using var channel = await connection.CreateChannelAsync(new(true, true));
+            var released = new Dictionary<string, object?> { ["x-queue-type"] = "quorum" };
+            await channel.QueueDeclareAsync(_errors, durable: true, exclusive: false, autoDelete: false, released);
+            await channel.BasicPublishAsync(string.Empty, _errors, "failed before"u8.ToArray());
+        }
+
+        await using var service = await TrialService.StartAsync(backends, broker, "00:00:00.100");
+        await service.SendRawAsync("failed after");
+
+        await service.ReadErrorsAsync(2);
+    }
+
+    private static Task<IConnection> ConnectAsync(Uri broker) =>
+        new ConnectionFactory { Uri = broker }.CreateConnectionAsync();
+}

@@ -1,0 +1,19 @@
+using Ecom.Testing;
+using RabbitMQ.Client;
+
+namespace Ecom.IntegrationTests.Messaging;
+
+/// <summary>A reader that cannot handle a message.</summary>
+internal static class GivenBack
+{
+    /// <summary>Gives a message back more often than RabbitMQ 4 allows by default; fails if it is lost.</summary>
+    public static async Task OftenAsync(IChannel channel, string queue)
+    {
+        for (var times = 0; times < 25; times++)
+        {
+            var got = await Eventually.ReadAsync(
+                () => channel.BasicGetAsync(queue, autoAck: false), got => got is not null, seconds: 30);
+            await channel.BasicRejectAsync(got!.DeliveryTag, requeue: true);
+        }
+    }
+}
