@@ -32,7 +32,10 @@ internal static class Telemetry
         "ecom.fraud.assess.ignored", "{field}", "Unknown fields sent to POST /v1/assess.");
 
     public static readonly Histogram<double> Drift = _meter.CreateHistogram<double>(
-        "ecom.fraud.model.drift", "1", "Stability index of the newest scores against what the model learnt from.");
+        "ecom.fraud.model.drift",
+        "1",
+        "Stability index of the newest scores against what the model learnt from.",
+        advice: new() { HistogramBucketBoundaries = [0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5] });
 
     public static readonly Counter<long> Fallbacks = _meter.CreateCounter<long>(
         "ecom.fraud.model.fallbacks", "{payment}", "Payments that rules decided alone although there is a model.");

@@ -4,6 +4,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.Telemetry;
 using MassTransit;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -118,7 +119,7 @@ public sealed class ServiceHost : IAsyncDisposable
 
     // Each service keeps room for every instrument of all that run in this process: by default some 300 kB for each.
     private static MetricStreamConfiguration? KeepSmall(Instrument instrument) =>
-        instrument.Name == "http.server.request.duration"
+        TelemetryExtensions.BucketsOf(instrument) is not null
             ? null // It has a view of its own.
             : new MetricStreamConfiguration { CardinalityLimit = 400 };
 

@@ -3,6 +3,7 @@ using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Jobs;
+using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Jobs;
@@ -39,7 +40,9 @@ internal sealed partial class ForecastJob(
 
         if (await IsDueAsync(cancellation) && await sales.ReadLastDayAsync(cancellation) is { } lastDay)
         {
-            await ForecastAllAsync(await forecasts.RequestRunAsync(cancellation), lastDay, cancellation);
+            var run = await forecasts.RequestRunAsync(cancellation);
+            using var span = Telemetry.Source.StartActivity("forecast demand");
+            await span.WatchAsync(ForecastAllAsync(run, lastDay, cancellation));
         }
     }
 
@@ -49,7 +52,6 @@ internal sealed partial class ForecastJob(
 
     private async Task ForecastAllAsync(ForecastRun run, DateOnly origin, CancellationToken cancellation)
     {
-        using var span = Telemetry.Source.StartActivity("forecast demand");
         var started = Stopwatch.GetTimestamp();
         await sales.FollowTimeZoneAsync(cancellation);
         var sold = await demand.ReadShopAsync(origin, cancellation);

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Ecom.Profiling.Rules;
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Jobs;
+using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Jobs;
@@ -24,6 +25,11 @@ internal sealed partial class RuleJob(
         }
 
         using var span = Telemetry.Source.StartActivity("mine rules");
+        await span.WatchAsync(MineAsync(run, cancellation));
+    }
+
+    private async Task MineAsync(RuleRun run, CancellationToken cancellation)
+    {
         var started = Stopwatch.GetTimestamp();
         var orders = await store.ReadOrdersAsync(options.Value.RuleDays, cancellation);
         var products = await store.ReadProductsAsync(orders.SelectMany(order => order.Products), cancellation);

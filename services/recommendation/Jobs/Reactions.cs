@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Threading.Channels;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Storage;
+using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Jobs;
@@ -67,19 +68,27 @@ internal sealed partial class Reactions(
     public async Task MakeAsync(IReadOnlyCollection<string> wanted, CancellationToken cancellation)
     {
         using var span = Telemetry.Source.StartActivity("react to visitors");
-        var read = await visitors.ReadAsync(wanted, SeenSince, cancellation);
-        var known = read.Visitors.Select(history => history.Visitor).ToHashSet(StringComparer.Ordinal);
-        var states = read.Visitors.Select(history => StateOf(history, read.Ticket));
-        var strangers = wanted.Where(visitor => !known.Contains(visitor)).ToArray();
-        await lists.WriteStatesAsync(states.Concat(strangers.Select(visitor => new VisitorValue(
-            visitor, read.Ticket, VisitorState.Encode(read.Ticket, [], [], []), _strangerLifetime))));
-        if (current.Served is { } served)
+        try
         {
-            // A browser that became a customer's has no history any more: its list must not stay either.
-            var made = read.Visitors.Select(history => new VisitorValue(
-                history.Visitor, read.Ticket, maker.Make(history, read.Ticket, served.Model)));
-            await lists.WriteListsAsync(served.Generation.Number, made.Concat(strangers.Select(visitor =>
-                new VisitorValue(visitor, read.Ticket, CompactList.Encode(read.Ticket, []), _strangerLifetime))));
+            var read = await visitors.ReadAsync(wanted, SeenSince, cancellation);
+            var known = read.Visitors.Select(history => history.Visitor).ToHashSet(StringComparer.Ordinal);
+            var states = read.Visitors.Select(history => StateOf(history, read.Ticket));
+            var strangers = wanted.Where(visitor => !known.Contains(visitor)).ToArray();
+            await lists.WriteStatesAsync(states.Concat(strangers.Select(visitor => new VisitorValue(
+                visitor, read.Ticket, VisitorState.Encode(read.Ticket, [], [], []), _strangerLifetime))));
+            if (current.Served is { } served)
+            {
+                // A browser that became a customer's has no history any more: its list must not stay either.
+                var made = read.Visitors.Select(history => new VisitorValue(
+                    history.Visitor, read.Ticket, maker.Make(history, read.Ticket, served.Model)));
+                await lists.WriteListsAsync(served.Generation.Number, made.Concat(strangers.Select(visitor =>
+                    new VisitorValue(visitor, read.Ticket, CompactList.Encode(read.Ticket, []), _strangerLifetime))));
+            }
+        }
+        catch (Exception error) when (!cancellation.IsCancellationRequested)
+        {
+            span.Fail(error);
+            throw;
         }
     }
 

@@ -3,6 +3,7 @@ using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.ServiceDefaults.Storage;
+using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Jobs;
@@ -51,6 +52,11 @@ internal sealed partial class RefreshJob(
     {
         using var span = Telemetry.Source.StartActivity("refresh lists");
         span?.SetTag("ecom.model.version", wanted.ModelVersion);
+        await span.WatchAsync(WriteAndSwitchAsync(wanted, cancellation));
+    }
+
+    private async Task WriteAndSwitchAsync(Generation wanted, CancellationToken cancellation)
+    {
         var started = Stopwatch.GetTimestamp();
         ModelWithIds model;
         try
@@ -59,6 +65,7 @@ internal sealed partial class RefreshJob(
         }
         catch (InvalidDataException damaged)
         {
+            Activity.Current.Fail(damaged);
             await generations.FailAsync(wanted.Number, damaged.Message, cancellation);
             LogFailed(wanted.ModelVersion, damaged.Message);
             return;

@@ -1,6 +1,7 @@
 using Ecom.Algorithms.Recommendation;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Jobs;
+using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Jobs;
@@ -27,9 +28,14 @@ internal sealed class TogetherJob(
             return;
         }
 
+        using var span = Telemetry.Source.StartActivity("count what is bought together");
+        await span.WatchAsync(CountAsync(newest, cancellation));
+    }
+
+    private async Task CountAsync(long newest, CancellationToken cancellation)
+    {
         var read = await baskets.ReadBasketsAsync(
             options.Value.TogetherDays, LargestBasket, MostBaskets, cancellation);
-        using var span = Telemetry.Source.StartActivity("count what is bought together");
         await baskets.WriteTogetherAsync(newest, Count(read, options.Value.SimilarLength, cancellation), cancellation);
         await baskets.PruneAsync(cancellation);
         await orders.PruneAsync(cancellation);

@@ -221,6 +221,11 @@ internal sealed partial class RunExecution(
     {
         if (await runs.EndAsync(run.RunId, run.Owner!, end, cancellation))
         {
+            if (end.State == RunState.Failed)
+            {
+                Activity.Current?.SetStatus(ActivityStatusCode.Error);
+            }
+
             Count(run, end.State);
             LogEnded(run.RunId, run.Trainer, end.State, end.Error);
         }

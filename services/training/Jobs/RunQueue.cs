@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Jobs;
+using Ecom.ServiceDefaults.Telemetry;
 using Ecom.Training.Storage;
 using Microsoft.Extensions.Options;
 
@@ -93,11 +94,13 @@ internal sealed partial class RunQueue(
             return false;
         }
 
-        using var span = Telemetry.Source.StartActivity("train model", ActivityKind.Internal, run.TraceParent);
+        // Remote, or a run whose request was not sampled would have no span to be kept if it fails.
+        ActivityContext.TryParse(run.TraceParent, null, isRemote: true, out var asker);
+        using var span = Telemetry.Source.StartActivity("train model", ActivityKind.Internal, asker);
         span?.SetTag("ecom.model", run.Model);
         span?.SetTag("ecom.trainer", run.Trainer);
         span?.SetTag("ecom.training.run", run.RunId);
-        await execution.RunAsync(run, lease.Lost, stopping);
+        await span.WatchAsync(execution.RunAsync(run, lease.Lost, stopping));
         return true;
     }
 

@@ -15,28 +15,8 @@ internal sealed class NewTraces(TimeProvider clock) : Sampler
 
     private static readonly SamplingResult _kept = new(SamplingDecision.RecordAndSample);
     private static readonly SamplingResult _dropped = new(SamplingDecision.Drop);
-    private long _paidUntil;
+    private readonly Allowance _room = new(EachSecond, clock);
 
     public override SamplingResult ShouldSample(in SamplingParameters samplingParameters) =>
-        samplingParameters.Kind != ActivityKind.Client && HasRoom() ? _kept : _dropped;
-
-    // Each trace pays a fifth of a second; nobody pays more than a second ahead.
-    private bool HasRoom()
-    {
-        var now = clock.GetTimestamp();
-        while (true)
-        {
-            var paid = Volatile.Read(ref _paidUntil);
-            var next = Math.Max(paid, now) + (clock.TimestampFrequency / EachSecond);
-            if (next - now > clock.TimestampFrequency)
-            {
-                return false;
-            }
-
-            if (Interlocked.CompareExchange(ref _paidUntil, next, paid) == paid)
-            {
-                return true;
-            }
-        }
-    }
+        samplingParameters.Kind != ActivityKind.Client && _room.TryTake() ? _kept : _dropped;
 }

@@ -1,9 +1,11 @@
+using System.Diagnostics.Metrics;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
+using Microsoft.Extensions.Options;
 using Npgsql;
 using OpenTelemetry;
 using OpenTelemetry.Metrics;
@@ -14,11 +16,16 @@ namespace Ecom.ServiceDefaults.Telemetry;
 
 internal static class TelemetryExtensions
 {
+    public const string OtlpType = "application/x-protobuf";
+
     // The convention's buckets begin at 5 ms, where the limits of reads on the request path end.
     private static readonly double[] _requestSeconds =
     [
         0.0005, 0.001, 0.0015, 0.002, 0.003, 0.005, 0.0075, 0.01, 0.015, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
     ];
+
+    // The default buckets are meant for milliseconds. Ours reach from a decision to a training run.
+    private static readonly double[] _ownSeconds = [.. _requestSeconds, 30, 60, 150, 300, 900, 1800, 3600, 7200, 21600];
 
     // Not those of routing, keys and limits: each tells of every request again what the duration's tags say already.
     private static readonly string[] _serverMeters =
@@ -32,6 +39,8 @@ internal static class TelemetryExtensions
         builder.Services.AddOptions<TelemetryOptions>()
             .BindConfiguration(TelemetryOptions.Section).ValidateDataAnnotations().ValidateOnStart();
 
+        builder.Services.AddSingleton(services => new LateSpans(
+            services.GetRequiredService<IOptions<TelemetryOptions>>(), TimeProvider.System));
         AddLogging(builder);
         var telemetry = builder.Services.AddOpenTelemetry()
             .ConfigureResource(resource => resource.AddService($"ecom-{service}", serviceNamespace: "ecom"))
@@ -40,15 +49,14 @@ internal static class TelemetryExtensions
                     ? new TraceIdRatioBasedSampler(share)
                     : new NewTraces(TimeProvider.System)))
                 .AddSource("Ecom.*", "MassTransit")
+                .AddInstrumentation<LateRequests>()
                 .AddNpgsql()
                 .AddAspNetCoreInstrumentation(web => web.Filter = IsBusiness)
                 .AddHttpClientInstrumentation(http => http.FilterHttpRequestMessage = request => !IsExport(request)))
             .WithMetrics(metrics => metrics
                 .AddMeter("Ecom.*", "MassTransit")
                 .AddMeter(_serverMeters)
-                .AddView(
-                    "http.server.request.duration",
-                    new ExplicitBucketHistogramConfiguration { Boundaries = _requestSeconds })
+                .AddView(BucketsOf)
                 .AddHttpClientInstrumentation()
                 .AddRuntimeInstrumentation()
                 .AddPrometheusExporter())
@@ -59,6 +67,20 @@ internal static class TelemetryExtensions
             telemetry.UseOtlpExporter();
         }
     }
+
+    /// <summary>The view of a duration that has buckets of its own; null for any other instrument.</summary>
+    public static MetricStreamConfiguration? BucketsOf(Instrument instrument) => instrument switch
+    {
+        { Name: "http.server.request.duration" } =>
+            new ExplicitBucketHistogramConfiguration { Boundaries = _requestSeconds },
+        Histogram<double> { Unit: "s" } when instrument.Meter.Name.StartsWith("Ecom.", StringComparison.Ordinal) =>
+            new ExplicitBucketHistogramConfiguration { Boundaries = _ownSeconds },
+        _ => null,
+    };
+
+    // Probes and scrapes would drown the requests that matter.
+    public static bool IsBusiness(HttpContext context) =>
+        !context.Request.Path.StartsWithSegments("/health") && !context.Request.Path.StartsWithSegments("/metrics");
 
     private static void AddLogging(WebApplicationBuilder builder)
     {
@@ -75,11 +97,7 @@ internal static class TelemetryExtensions
         builder.Logging.AddFilter("Npgsql", LogLevel.Warning);
     }
 
-    // Probes and scrapes would drown the requests that matter.
-    private static bool IsBusiness(HttpContext context) =>
-        !context.Request.Path.StartsWithSegments("/health") && !context.Request.Path.StartsWithSegments("/metrics");
-
     private static bool IsExport(HttpRequestMessage request) =>
         request.RequestUri?.AbsolutePath is "/v1/traces" or "/v1/metrics" or "/v1/logs"
-        && request.Content?.Headers.ContentType?.MediaType == "application/x-protobuf";
+        && request.Content?.Headers.ContentType?.MediaType == OtlpType;
 }

@@ -16,4 +16,12 @@ public sealed class TelemetryOptions
     /// </summary>
     [Range(0.0, 1.0)]
     public double? SampleRatio { get; init; }
+
+    /// <summary>A request that takes so long leaves a span, sampled or not. Default 1 second.</summary>
+    [Range(typeof(TimeSpan), "00:00:00.001", "1.00:00:00")]
+    public TimeSpan SlowRequest { get; init; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>The same for a consumed message and a run of a job. Default 5 seconds.</summary>
+    [Range(typeof(TimeSpan), "00:00:00.001", "1.00:00:00")]
+    public TimeSpan SlowWork { get; init; } = TimeSpan.FromSeconds(5);
 }

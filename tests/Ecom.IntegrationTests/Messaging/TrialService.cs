@@ -108,6 +108,8 @@ internal sealed class TrialService : IAsyncDisposable
     public bool IsStopping =>
         _host!.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested;
 
+    public IServiceProvider Services => _host!.Services;
+
     public Broker Broker => _host!.Services.GetRequiredService<Broker>();
 
     /// <param name="backends">Where its servers are.</param>
@@ -172,7 +174,7 @@ internal sealed class TrialService : IAsyncDisposable
     public HttpClient CreateClient(string? scope = Scopes.Ops) => _host!.CreateClient(scope);
 
     // Async, so that MassTransit's ambient log ends with it: it would not survive a restart of the service.
-    public async Task PublishAsync(string orderId, Guid? messageId = null)
+    public async Task PublishAsync(string orderId, Guid? messageId = null, string? traceParent = null)
     {
         var money = new Money { Amount = 100, Currency = "GBP", BaseAmount = 100, BaseCurrency = "GBP" };
         var at = new DateTimeOffset(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);
@@ -188,7 +190,11 @@ internal sealed class TrialService : IAsyncDisposable
                 ReceivedAt = at,
                 PartitionKey = orderId,
             },
-            Pipe.Execute<PublishContext>(context => context.MessageId = messageId ?? context.MessageId));
+            Pipe.Execute<PublishContext>(context =>
+            {
+                context.MessageId = messageId ?? context.MessageId;
+                context.Headers.Set("MT-Activity-Id", traceParent);
+            }));
     }
 
     /// <summary>Puts bytes into the fragile consumer's queue.</summary>

@@ -1,6 +1,8 @@
+using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Reflection;
 using System.Text.Json;
+using Ecom.ServiceDefaults.Telemetry;
 using MassTransit;
 using MassTransit.Configuration;
 using MassTransit.Context;
@@ -103,6 +105,7 @@ internal sealed partial class Unbundling(
         {
             await SendAloneAsync(queue, bundle.Message.Exchange, failed, bundle.CancellationToken);
             var fault = consuming.First(task => !task.IsCompletedSuccessfully).Exception?.InnerException;
+            Activity.Current.Fail(fault ?? new OperationCanceledException());
             LogAlone(failed.Length, items.Count, queue, fault?.Message ?? "cancelled");
         }
 

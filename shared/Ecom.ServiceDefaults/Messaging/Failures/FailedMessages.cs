@@ -1,7 +1,9 @@
+using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Globalization;
 using System.Runtime.Serialization;
 using System.Text.Json;
+using Ecom.ServiceDefaults.Telemetry;
 using MassTransit;
 using Microsoft.Extensions.Logging;
 using RabbitMQ.Client;
@@ -27,6 +29,7 @@ internal sealed partial class FailedMessages(
     /// original must not be acknowledged.</exception>
     public async Task TakeAsync(ReceiveContext context, Exception fault)
     {
+        Activity.Current.Fail(fault);
         if (!context.TryGetPayload(out RabbitMqBasicConsumeContext? delivery))
         {
             throw new InvalidOperationException("The message does not come from RabbitMQ.");

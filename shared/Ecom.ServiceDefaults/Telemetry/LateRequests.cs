@@ -1,0 +1,97 @@
+using System.Diagnostics;
+using System.Globalization;
+using Microsoft.AspNetCore.Diagnostics;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace Ecom.ServiceDefaults.Telemetry;
+
+/// <summary>Hands the requests that were not sampled to <see cref="LateSpans"/> as they end.</summary>
+/// <remarks>By the web server's own events: a middleware that waits would cost each request an allocation.</remarks>
+internal sealed class LateRequests : IObserver<KeyValuePair<string, object?>>, IDisposable
+{
+    private const string Request = "Microsoft.AspNetCore.Hosting.HttpRequestIn";
+    private const string Stop = Request + ".Stop";
+    private const string Unhandled = "Microsoft.AspNetCore.Hosting.UnhandledException";
+
+    // Streams and downloads take as long as their reader and their size say.
+    private static readonly string[] _long =
+        ["text/event-stream", "application/x-ndjson", "text/csv", "application/octet-stream"];
+
+    private readonly LateSpans _spans;
+    private readonly IDisposable _subscription;
+
+    public LateRequests(DiagnosticListener server, LateSpans spans)
+    {
+        _spans = spans;
+        _subscription = server.Subscribe(this, name => name is Request or Stop or Unhandled);
+    }
+
+    public void OnNext(KeyValuePair<string, object?> value)
+    {
+        if (Activity.Current is not { Recorded: false } span)
+        {
+            return;
+        }
+
+        if (value.Key == Unhandled)
+        {
+            // The answer had begun: its status tells nothing.
+            span.SetStatus(ActivityStatusCode.Error);
+        }
+        else if (value is { Key: Stop, Value: HttpContext context } && IsWatched(context))
+        {
+            var failed = context.Response.StatusCode >= 500 || span.Status == ActivityStatusCode.Error;
+            if (_spans.TryKeep(span, failed, IsLong(context.Response) ? TimeSpan.Zero : span.Duration))
+            {
+                Describe(span, context, failed);
+            }
+        }
+    }
+
+    public void OnCompleted()
+    {
+    }
+
+    public void OnError(Exception error)
+    {
+    }
+
+    public void Dispose() => _subscription.Dispose();
+
+    // Not received telemetry: a console that is in trouble would send itself a span for each span.
+    private static bool IsWatched(HttpContext context) =>
+        TelemetryExtensions.IsBusiness(context) && context.Request.ContentType != TelemetryExtensions.OtlpType;
+
+    private static bool IsLong(HttpResponse response)
+    {
+        var type = response.ContentType.AsSpan();
+        foreach (var one in _long)
+        {
+            if (type.StartsWith(one, StringComparison.Ordinal))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    // The route, not the path or the query: they may name a customer.
+    private static void Describe(Activity span, HttpContext context, bool failed)
+    {
+        var handled = context.Features.Get<IExceptionHandlerFeature>();
+        var route = ((handled?.Endpoint ?? context.GetEndpoint()) as RouteEndpoint)?.RoutePattern.RawText;
+        var status = context.Response.StatusCode;
+        span.DisplayName = $"{context.Request.Method} {route}".TrimEnd();
+        span.SetTag("http.request.method", context.Request.Method);
+        span.SetTag("http.route", route);
+        span.SetTag("http.response.status_code", status);
+        if (failed)
+        {
+            var byStatus = status >= 500 ? status.ToString(CultureInfo.InvariantCulture) : "_OTHER";
+            span.SetStatus(ActivityStatusCode.Error);
+            span.SetTag("error.type", handled?.Error.GetType().FullName ?? byStatus);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
+using OpenTelemetry;
+using OpenTelemetry.Trace;
+
+namespace Ecom.Testing;
+
+/// <summary>The spans that a service hands to its exporters from now on.</summary>
+public sealed class ExportedSpans : BaseExporter<Activity>
+{
+    private readonly ConcurrentQueue<Activity> _spans = [];
+
+    public ExportedSpans(IServiceProvider service) =>
+        service.GetRequiredService<TracerProvider>().AddProcessor(new SimpleActivityExportProcessor(this));
+
+    /// <summary>A caller's <c>traceparent</c>: its decision holds whatever other services run in the process.</summary>
+    public static string ParentIn(ActivityTraceId trace, bool sampled) =>
+        $"00-{trace}-{ActivitySpanId.CreateRandom()}-{(sampled ? "01" : "00")}";
+
+    /// <summary>Those of a trace.</summary>
+    public Activity[] Of(ActivityTraceId trace) => [.. _spans.Where(span => span.TraceId == trace)];
+
+    /// <inheritdoc />
+    public override ExportResult Export(in Batch<Activity> batch)
+    {
+        foreach (var span in batch)
+        {
+            _spans.Enqueue(span);
+        }
+
+        return ExportResult.Success;
+    }
+}

@@ -1,0 +1,31 @@
+using Ecom.ServiceDefaults.Telemetry;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Ecom.UnitTests.ServiceDefaults;
+
+/// <summary>A service with nothing but telemetry. That listens to the whole process, so its tests run alone.</summary>
+[CollectionDefinition(nameof(TracedService), DisableParallelization = true)]
+public sealed class TracedService
+{
+    /// <summary>Starts one that samples no new trace.</summary>
+    internal static async Task<WebApplication> StartAsync(Action<WebApplication>? map = null, string slow = "01:00:00")
+    {
+        var builder = WebApplication.CreateSlimBuilder();
+        builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] = string.Empty;
+        builder.Configuration["Telemetry:SampleRatio"] = "0";
+        builder.Configuration["Telemetry:SlowRequest"] = slow;
+        builder.Configuration["Telemetry:SlowWork"] = slow;
+        builder.WebHost.UseUrls("http://127.0.0.1:0");
+        builder.Services.AddSingleton(TimeProvider.System).AddProblemDetails();
+        builder.AddTelemetry("traced");
+        builder.Logging.SetMinimumLevel(LogLevel.Critical).AddFilter("Microsoft.AspNetCore", LogLevel.Critical);
+        var app = builder.Build();
+        app.UseExceptionHandler();
+        map?.Invoke(app);
+        await app.StartAsync();
+        return app;
+    }
+}
