@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Threading.Channels;
 using Ecom.Ingestion.Envelopes;
 using Ecom.ServiceDefaults.Storage;
+using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.Extensions.Options;
 using Npgsql;
 
@@ -40,7 +41,7 @@ internal sealed partial class EventWriter : BackgroundService
             return [];
         }
 
-        var submission = new Submission(events);
+        var submission = new Submission(events, Activity.Current);
         return _waiting.Writer.TryWrite(submission)
             ? await submission.Written.Task.WaitAsync(cancellation)
             : null;
@@ -60,8 +61,6 @@ internal sealed partial class EventWriter : BackgroundService
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // The loop belongs to no request, and a transaction holds many of them.
-        Activity.Current = null;
         var group = new List<Submission>();
         while (await _waiting.Reader.WaitToReadAsync(CancellationToken.None))
         {
@@ -79,6 +78,7 @@ internal sealed partial class EventWriter : BackgroundService
 
     private async Task WriteGroupAsync(IReadOnlyList<Submission> group, int events)
     {
+        using var span = GroupSpan.Start(group, submission => submission.Trace);
         var watch = Stopwatch.StartNew();
         try
         {
@@ -88,6 +88,7 @@ internal sealed partial class EventWriter : BackgroundService
         catch (PostgresException error) when (group.Count > 1 && PostgresFault.Describe(error) is null)
         {
             // Something in the group cannot be written; alone, it fails only the request that it belongs to.
+            span.Fail(error);
             LogWrittenApart(error, group.Count);
             foreach (var submission in group)
             {
@@ -96,6 +97,7 @@ internal sealed partial class EventWriter : BackgroundService
         }
         catch (Exception error)
         {
+            span.Fail(error);
             LogFailed(error, group.Count, events);
             foreach (var submission in group)
             {
@@ -142,7 +144,7 @@ internal sealed partial class EventWriter : BackgroundService
     [LoggerMessage(Level = LogLevel.Information, Message = "Attempt {Attempt} failed with {SqlState}, trying again")]
     private partial void LogRetried(int attempt, string sqlState);
 
-    private sealed record Submission(IReadOnlyList<ReadEvent> Events)
+    private sealed record Submission(IReadOnlyList<ReadEvent> Events, Activity? Trace)
     {
         public TaskCompletionSource<IReadOnlyList<Verdict>> Written { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ecom.ServiceDefaults.Telemetry;
 using Npgsql;
 using StackExchange.Redis;
 
@@ -149,8 +150,6 @@ public sealed class MessageGroups<T>
 
     private async Task WriteGroupAsync(IReadOnlyList<Waiting> group)
     {
-        // The shared work is seen in the trace of one message that is traced, if any is.
-        Activity.Current = group.FirstOrDefault(waiting => waiting.Trace is { Recorded: true })?.Trace;
         var writing = RunAsync(group);
         await writing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!writing.IsCompletedSuccessfully && group.Count > 1)
@@ -185,8 +184,19 @@ public sealed class MessageGroups<T>
     }
 
     // As a task, whatever is thrown: an exception here would end the loop for good.
-    private async Task RunAsync(IEnumerable<Waiting> group) =>
-        await _write([.. group.Select(waiting => waiting.Message)], CancellationToken.None);
+    private async Task RunAsync(IReadOnlyList<Waiting> group)
+    {
+        using var span = GroupSpan.Start(group, waiting => waiting.Trace);
+        try
+        {
+            await _write([.. group.Select(waiting => waiting.Message)], CancellationToken.None);
+        }
+        catch (Exception error)
+        {
+            span.Fail(error);
+            throw;
+        }
+    }
 
     private sealed record Waiting(T Message, IReadOnlyList<long> Keys, Activity? Trace)
     {

@@ -98,9 +98,11 @@ public sealed class LateSpansTests
         using var requests = new LateRequests(server, late);
         using var span = new Activity("request").Start();
         var context = new DefaultHttpContext { Request = { Path = "/v1/batch" } };
+        var members = new[] { span, span };
         var stop = KeyValuePair.Create<string, object?>("Microsoft.AspNetCore.Hosting.HttpRequestIn.Stop", context);
 
         Assert.Equal(0, BytesOf(() => requests.OnNext(stop)));
+        Assert.Equal(0, BytesOf(() => GroupSpan.Start(members, member => member)));
 
         static long BytesOf(Action work)
         {
