@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
+using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -16,6 +17,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     : BackgroundService
 {
     private static readonly TimeSpan _leaseDuration = TimeSpan.FromSeconds(15);
+    private static readonly ActivitySource _source = new("Ecom.Jobs");
     private static readonly Meter _meter = new("Ecom.Jobs");
     private static readonly Histogram<double> _duration = _meter.CreateHistogram<double>(
         "ecom.jobs.duration", "s", "What a job did at one of its looks, if only to find nothing.");
@@ -48,11 +50,20 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
             {
                 if (outage.IsNews(error))
                 {
-                    LogFailed(error, name);
+                    Report(error);
                 }
             }
         }
         while (await WaitAsync(timer, stoppingToken));
+    }
+
+    // A job that finds nothing to do has no span: one is made for the failure, and gives the log line its trace.
+    private void Report(Exception error)
+    {
+        using var span = _source.StartActivity("report failed job");
+        span?.SetTag("ecom.job.name", name);
+        span.Fail(error);
+        LogFailed(error, name);
     }
 
     private static async Task<bool> WaitAsync(PeriodicTimer timer, CancellationToken stopping)

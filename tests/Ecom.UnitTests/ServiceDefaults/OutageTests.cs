@@ -1,7 +1,10 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
+using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Jobs;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
+using Npgsql;
 
 namespace Ecom.UnitTests.ServiceDefaults;
 
@@ -20,6 +23,30 @@ public sealed class OutageTests : ILogger
 
         const string Failed = "Cannot read the rules, keeping the last known state: away";
         Assert.Equal([Failed, "Can read the rules again", Failed], _lines);
+    }
+
+    [Fact]
+    public async Task A_job_whose_database_is_away_says_so_once_and_leaves_a_failed_span()
+    {
+        var ended = new TaskCompletionSource<Activity>(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = source => source.Name == "Ecom.Jobs",
+            Sample = (ref _) => ActivitySamplingResult.AllData,
+            ActivityStopped = span => ended.TrySetResult(span),
+        };
+        ActivitySource.AddActivityListener(listener);
+        await using var away = NpgsqlDataSource.Create(
+            $"Host=127.0.0.1;Port={new Uri(Testing.AbsentService.Address).Port}");
+        using var job = new Idle(new Leases(away, new ServiceIdentity("trial")), this);
+
+        await job.StartAsync(default);
+        var failure = await ended.Task.WaitAsync(TimeSpan.FromSeconds(30));
+        await Task.Delay(200);
+        await job.StopAsync(default);
+
+        Assert.Equal((ActivityStatusCode.Error, "idle"), (failure.Status, failure.GetTagItem("ecom.job.name")));
+        Assert.Equal(["Job idle failed, trying again"], _lines);
     }
 
     [Fact]
@@ -46,6 +73,12 @@ public sealed class OutageTests : ILogger
         TState state,
         Exception? exception,
         Func<TState, Exception?, string> formatter) => _lines.Enqueue(formatter(state, exception));
+
+    private sealed class Idle(Leases leases, ILogger logger)
+        : LeasedJob("idle", TimeSpan.FromMilliseconds(1), leases, logger)
+    {
+        protected override Task RunAsync(CancellationToken cancellation) => Task.CompletedTask;
+    }
 
     private sealed class Flaky(ILogger logger, bool[] fails)
         : Follower("the rules", TimeSpan.FromMilliseconds(1), logger)
