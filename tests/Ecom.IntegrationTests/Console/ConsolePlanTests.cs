@@ -17,10 +17,11 @@ public sealed class ConsolePlanTests(Backends backends)
         insert into spans (trace_id, span_id, parent_id, service, scope, name, kind, started_at, duration_us, status,
             attributes, links, refs)
         select 't' || i / 5, 's' || i, case when i % 5 > 0 then 's' || i / 5 * 5 end, 'ecom-' || i % 2, 'scope', 'name',
-               0, now() - make_interval(secs => i * 8), 100, 0, '{}',
+               0, now() - make_interval(secs => i * 160000.0 / {{Many}}), 100, 0, '{}',
                case when i % 50 = 0 then jsonb_build_array(
                    jsonb_build_object('traceId', 't' || i / 5 + 1, 'spanId', 's' || i + 5)) end,
-               case when i % 500 = 0 then array['order:o' || i % 5000, 'customer:c' || i % 5000] end
+               case when i % 500 = 0 then array[
+                   'order:o' || i % {{Many / 4}}, 'customer:c' || i % {{Many / 4}}] end
         from generate_series(0, {{Many}} - 1) i;
         insert into logs (trace_id, span_id, service, severity, logged_at, body, attributes)
         select trace_id, span_id, service, 13, started_at, 'slow', '{}' from spans;

@@ -1,5 +1,7 @@
+using System.Globalization;
 using System.Runtime.CompilerServices;
 using Dapper;
+using Ecom.Cli.Infrastructure;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.AspNetCore.Builder;
@@ -20,16 +22,22 @@ namespace Ecom.IntegrationTests.Infrastructure;
 public abstract class PlanTests(Backends backends, string schema, Action<WebApplicationBuilder> add)
     : IClassFixture<Backends>, IAsyncLifetime
 {
-    /// <summary>Rows of a table that grows.</summary>
-    protected const int Many = 20_000;
-
     /// <summary>Rows of a page.</summary>
     protected const int Page = 50;
 
-    // What belongs to the rows of a page; far from all that there is.
-    private const int Most = 20 * Page;
+    /// <summary>What belongs to the rows of a page; far from all that there is.</summary>
+    protected const int Most = 20 * Page;
+
+    private const int Usual = 20_000;
 
     private WebApplication _service = null!;
+
+    /// <summary>Rows of a table that grows: 20,000, or the multiple of it in <c>ECOM_TEST_PLAN_ROWS</c>.</summary>
+    protected static int Many { get; } = int.Parse(
+        Environment.GetEnvironmentVariable("ECOM_TEST_PLAN_ROWS") ?? $"{Usual}", CultureInfo.InvariantCulture);
+
+    /// <summary>One row in so many is of a kind that does not grow with history, such as what is open.</summary>
+    protected static int Rare => Many / 20;
 
     /// <summary>Tells the plans of what runs on <see cref="Database"/>.</summary>
     protected PlanLog Plans { get; } = new();
@@ -43,7 +51,9 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     /// <inheritdoc />
     public async Task InitializeAsync()
     {
-        var database = await backends.CreateFilledDatabaseAsync(schema, $"{Fill}; analyze;");
+        // Without triggers and checks of foreign keys, which take their time for each row.
+        var database = await backends.CreateFilledDatabaseAsync(
+            schema, $"set session_replication_role = replica; {Fill}; analyze;");
         Database = Plans.Connect(database.AdministratorConnectionString, database.Schema);
 
         var builder = WebApplication.CreateSlimBuilder();
@@ -66,6 +76,13 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
         await _service.DisposeAsync();
         await Database.DisposeAsync();
         Plans.Dispose();
+
+        // Each test has a copy of its own: large ones must not pile up until the class is done.
+        if (Many > Usual)
+        {
+            var name = new NpgsqlConnectionStringBuilder(Database.ConnectionString).Database!;
+            await ServiceDatabase.DropAsync(backends.PostgresAdministrator, name, role: null);
+        }
     }
 
     /// <summary>A part of the service.</summary>
@@ -81,12 +98,12 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
 
     /// <summary>Fails if a statement of what a part of the service does reads or sorts much more than a page.</summary>
     protected async Task AssertCheapAsync<TStore>(
-        Func<TStore, Task> read, [CallerArgumentExpression(nameof(read))] string what = "")
+        Func<TStore, Task> read, [CallerArgumentExpression(nameof(read))] string what = "", int most = Most)
         where TStore : notnull
     {
         var store = Get<TStore>();
         var rows = await Plans.RowsOfAsync(() => read(store));
         Assert.NotEmpty(rows);
-        Assert.All(rows, node => Assert.True(node.Rows <= Most, $"{what}: {node.Node} reads {node.Rows} rows."));
+        Assert.All(rows, node => Assert.True(node.Rows <= most, $"{what}: {node.Node} reads {node.Rows} rows."));
     }
 }

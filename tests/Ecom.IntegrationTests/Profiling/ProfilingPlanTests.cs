@@ -37,12 +37,12 @@ public sealed class ProfilingPlanTests(Backends backends)
     [Fact]
     public async Task What_customers_do_is_found_among_what_concerns_all()
     {
-        // All wait for their profile, all were there, and one of a thousand did something.
-        await RunAsync("""
+        // All wait for their profile, all were there, and a few did something.
+        await RunAsync($"""
             insert into changed_customers (customer_id, live, visit)
             select customer_id, false, visit from customers cross join unnest(array[false, true]) as visit;
             insert into changed_customers (customer_id, live, visit)
-            select customer_id, true, false from customers where customer_id like '%000';
+            select customer_id, true, false from customers where substr(customer_id, 2)::int % {Rare} = 0;
             analyze changed_customers;
             """);
         foreach (var due in Enum.GetValues<DueMarks>())

@@ -37,7 +37,7 @@ public sealed class RecommendationPlanTests(Backends backends)
         insert into visitor_segments select 'c:' || customer_id, 1, now() from identities;
         insert into bought_orders (order_id, visitor, products)
         select 'o' || customer_id, 'c:' || customer_id, array['p1'] from identities;
-        insert into baskets (day, products) select current_date - i / 100, array['p1', 'p2']
+        insert into baskets (day, products) select current_date - i / {{Many / 200}}, array['p1', 'p2']
         from generate_series(1, {{Many}}) i;
         insert into generations (model_version, trainer, artefact_path, artefact_sha256, state)
         select i, 'als', '', '',
@@ -46,7 +46,7 @@ public sealed class RecommendationPlanTests(Backends backends)
         insert into changes (kind, subject, version, action, changed_by, changed_at)
         select 'placement', 'p' || i % 100, i, 'set', 'test', now() from generate_series(1, {{Many}}) i;
         insert into rules (version, state, body, changed_by, changed_at)
-        select 1, case when i % 1000 = 0 then 'active' else 'retired' end, '{}', 'test', now()
+        select 1, case when i % {{Rare}} = 0 then 'active' else 'retired' end, '{}', 'test', now()
         from generate_series(1, {{Many}}) i;
         insert into experiments (name, version, state, body, started_at, changed_by, changed_at)
         values ('past', 1, 'stopped', '{"placement": "home"}', now() - interval '300 days', 'test', now()),
@@ -55,7 +55,8 @@ public sealed class RecommendationPlanTests(Backends backends)
         select 1, i, 0, now() - interval '300 days', 1 from generate_series(1, {{Many}}) i;
         insert into exposures (experiment, unit, arm, first_at, answers) values (2, 7, 0, now(), 1);
         insert into answer_hours (hour, placement, model_version, experiment, arm, answers)
-        select date_trunc('hour', now()) - make_interval(hours => i / 4), 'p' || i % 4, 1, 0, 0, 1000
+        select date_trunc('hour', now()) - make_interval(hours => i / {{Many / 5000}}), 'p' || i % {{Many / 5000}},
+               1, 0, 0, 1000
         from generate_series(1, {{Many}}) i;
         insert into measurements
         select 1, hour - interval '1 day', hour, 4000 from answer_hours
@@ -70,9 +71,10 @@ public sealed class RecommendationPlanTests(Backends backends)
                now() - make_interval(secs => 10 + i), i > {{Waiting}}
         from generate_series(1, {{Many}}) i;
         insert into answer_samples (answer_id, served_at, placement, customer_id, anonymous_id, shown, candidates)
-        select 'x' || i, now() - make_interval(secs => i), 'home', 'c' || i, 'b' || i, array['p1'], array['p1']
+        select 'x' || i, now() - make_interval(secs => i * 20000.0 / {{Many}}), 'home', 'c' || i, 'b' || i,
+               array['p1'], array['p1']
         from generate_series(1, {{Many}}) i;
-        insert into shown_products select current_date - i / 100, 'home', 1, 0, 0, 'p' || i % 100
+        insert into shown_products select current_date - i / {{Many / 200}}, 'home', 1, 0, 0, 'p' || i % {{Many / 200}}
         from generate_series(1, {{Many}}) i;
         """;
 

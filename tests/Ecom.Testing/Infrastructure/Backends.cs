@@ -79,7 +79,7 @@ public sealed class Backends : IAsyncLifetime
             await using var connection = new NpgsqlConnection(
                 $"{filled.AdministratorConnectionString};Search Path={schema};Pooling=false");
             await connection.OpenAsync();
-            await using var command = new NpgsqlCommand(fill, connection);
+            await using var command = new NpgsqlCommand(fill, connection) { CommandTimeout = 0 };
             await command.ExecuteNonQueryAsync();
         }
 
