@@ -54,7 +54,7 @@ internal sealed class RingExpiry(NpgsqlDataSource database, IOptions<FraudOption
         const string Lock = """
             select ring_id from ring_customers
             where customer_id = any(@customers)
-                or ring_id in (select ring_id from ring_customers where customer_id = any(@customers))
+                or ring_id = any(array(select ring_id from ring_customers where customer_id = any(@customers)))
             order by customer_id collate "C"
             for update
             """;

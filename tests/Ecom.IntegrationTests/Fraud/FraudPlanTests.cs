@@ -11,9 +11,11 @@ using Ecom.Fraud.Storage;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Webhooks;
+using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
@@ -40,16 +42,16 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
 
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow();
 
-    // Three months of payments, of which every other raised an alert and the rest are yet to be counted in Redis. Every
-    // thousandth is critical, blocked and Anna's. Open are the last two hundred alerts; the first has a fifth of the
+    // A payment every 3 minutes, of which every other raised an alert and the rest are yet to be counted in Redis. A
+    // few are critical, blocked and Anna's. Open are the last two hundred alerts; the first has a fifth of the
     // payments. The second list was filled after the first.
     protected override string Fill => $$"""
         insert into decisions (payment_id, order_id, customer_id, card_hash, device_id, ip_hash, amount, currency,
             base_amount, base_currency, vector, decision, score, reasons, decided_by, arrival, backfill, attempted_at,
             decided_at, succeeded, matured)
         select 'p' || i, 'o' || i, 'c' || i, 'k' || i, 'd' || i / 2, 'i' || i, 100, 'GBP', 100, 'GBP', '{}',
-            case when i % 2 = 0 then 'Allow' when i % 1000 = 999 then 'Block' else 'Review' end, 0.5, '[]', 'rules',
-            'Bus', false, at, at, true, at < now() - interval '31 days'
+            case when i % 2 = 0 then 'Allow' when i % {{Rare}} = {{Rare}} - 1 then 'Block' else 'Review' end,
+            0.5, '[]', 'rules', 'Bus', false, at, at, true, at < now() - interval '31 days'
         from generate_series(1, 2 * {{Many}}) as i
         cross join lateral (select now() - (2 * {{Many}} - i) * interval '3 minutes' as at) as time;
         insert into labels (label_id, payment_id, fraud, source, known_at, received_at, counted)
@@ -57,7 +59,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         from decisions where matured;
         insert into sightings select customer_id, 'Device', device_id from decisions;
         insert into rings (ring_id, customers, formed_at, grown_at)
-        select lpad(to_hex(i), 32, '0')::uuid, case when i % 1000 = 999 then 50 else 2 end, now(), now()
+        select lpad(to_hex(i), 32, '0')::uuid, case when i % {{Rare}} = {{Rare}} - 1 then 50 else 2 end, now(), now()
         from generate_series(1, {{Many}}) as i;
         insert into ring_customers
         select customer_id, lpad(to_hex(substr(device_id, 2)::int), 32, '0')::uuid, attempted_at, attempted_at, now()
@@ -184,6 +186,22 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await AssertCheapAsync<DecisionStore>(decisions => decisions.FindAsync("p39", default));
         await AssertCheapAsync<PaymentHistory>(
             history => history.ReadAsync(_now.AddHours(-40), null, default).ToListAsync().AsTask());
+        var dear = new RuleDefinition { When = "amount >= 1000", Weight = 1, Action = RuleAction.Block, Text = "Dear" };
+        var rule = new NamedRule { Code = "dear", Version = 1, Rule = dear };
+        await AssertCheapAsync<BacktestStore>(
+            past => past.RunAsync(rule, _now.AddDays(-41), _now.AddDays(-40), _now, default));
+    }
+
+    [Fact]
+    public async Task Old_ties_are_looked_for_once_and_go_without_a_look_at_other_rings()
+    {
+        await KeepPlansAsync();
+        await RunAsync("update ring_ties set noted_at = now() - interval '50 years' where customer_id = 'c39'");
+        var expiry = new RingExpiry(Database, Get<IOptions<FraudOptions>>(), new SetClock(_now.AddYears(-40)));
+
+        var rows = await Plans.RowsOfAsync(async () => Assert.Equal(1, await expiry.RunAsync(Page, Page, default)));
+
+        Assert.Single(rows, node => node.Rows > Most);
     }
 
     [Fact]
@@ -229,7 +247,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         }
 
         // On no list; on one, again; of a ring whose customers have open alerts.
-        foreach (var (number, customer) in new[] { 30_000, 39, 39, 39_999 }.Index())
+        foreach (var (number, customer) in new[] { Many * 3 / 2, 39, 39, (2 * Many) - 1 }.Index())
         {
             var payment = FraudFixture.Payment($"next-{number}", $"c{customer}", $"d{customer / 2}", _now);
             await AssertCheapAsync<DecisionStore>(
@@ -240,7 +258,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await AssertCheapAsync<FeatureWriter>(writer => writer.RecordAsync(Guid.NewGuid(), [seen], default));
         var verdict = new CaseCommand { Action = CaseAction.Close, Outcome = Outcome.FalsePositive };
         await AssertCheapAsync<CaseStore>(
-            cases => cases.ApplyAsync(IdOf(39_901), verdict, new Expected(null, false), "anna", default));
+            cases => cases.ApplyAsync(IdOf((2 * Many) - 99), verdict, new Expected(null, false), "anna", default));
     }
 
     private static void Add(WebApplicationBuilder builder)
