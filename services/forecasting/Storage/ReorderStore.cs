@@ -94,6 +94,9 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
+
+        // First: a change that commits later leaves its row for the next time.
+        await connection.ExecuteAsync("delete from reorder_changes", null, cancellation);
         var withdrawn = await WithdrawAsync(connection, now, cancellation);
         await ReviseOpenAsync(connection, now, cancellation);
         await ProposeAsync(connection, now, cancellation);
@@ -108,6 +111,10 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
         await transaction.CommitAsync(cancellation);
         return changed.Count;
     }
+
+    /// <summary>Whether a row that proposals depend on was written since any replica last revised them.</summary>
+    public Task<bool> HasChangesAsync(CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<bool>("select exists (select from reorder_changes)", null, cancellation);
 
     /// <summary>Proposals, newest first, with product names.</summary>
     /// <param name="state">open, accepted, dismissed or no_longer_due; null for all.</param>

@@ -12,13 +12,13 @@ namespace Ecom.IntegrationTests.Forecasting;
 /// <summary>
 /// What forecasting reads by pages, or again and again, costs what it gives, however much was sold and ordered.
 /// </summary>
-public sealed class ForecastingPlanTests(Backends backends)
+public sealed partial class ForecastingPlanTests(Backends backends)
     : PlanTests(backends, "forecasting", builder => builder.AddForecasting())
 {
     private static readonly DateOnly _today = DateOnly.FromDateTime(DateTime.UtcNow);
 
-    // Each product sold today and in each of the last four quarters; of the purchase orders and proposals one in a
-    // thousand is open.
+    // Each product sold today and in each of the last four quarters; of the purchase orders and proposals a few are
+    // open. Five products have records of the last hundred days, all have older ones.
     protected override string Fill => $"""
         insert into products (product_id, version, name, category, price, active, stock, stock_live, told_at,
             told_stock)
@@ -42,19 +42,34 @@ public sealed class ForecastingPlanTests(Backends backends)
         from products cross join (select array_fill(1::float8, array[28]) as days) as ahead;
         insert into forecast_runs (state, finished_at) select 'succeeded', now() from generate_series(1, {Many});
         insert into suppliers (supplier_id, name, updated_at, updated_by)
-        select 's' || i, 'Supplier', now(), 'test' from generate_series(0, 1999) i;
+        select 's' || i, 'Supplier', now(), 'test' from generate_series(0, {Many / 10} - 1) i;
         insert into supply (product_id, supplier, updated_at, updated_by)
-        select product_id, 's' || row_number() over () % 2000, now(), 'test' from products;
+        select product_id, 's' || row_number() over () % {Many / 10}, now(), 'test' from products;
         insert into purchase_orders (order_id, product_id, supplier, quantity, received_quantity, placed_at, placed_by,
             expected_at)
-        select gen_random_uuid(), product_id, supplier, 10, case when product_id like '%000' then 0 else 10 end,
+        select gen_random_uuid(), product_id, supplier, 10,
+               case when substr(product_id, 2)::int % {Rare} = 0 then 0 else 10 end,
                now() - make_interval(hours => row_number() over ()::int), 'test', now() + interval '1 day'
         from supply;
         insert into reorder_proposals (proposal_id, product_id, quantity, stock, safety_stock, reorder_point,
             order_up_to, lead_time_days, service_level, state, proposed_at)
         select order_id, product_id, 10, 1, 1, 5, 20, 7, 0.95,
-               case when product_id like '%000' then 'open' else 'accepted' end, placed_at
+               case when received_quantity = 0 then 'open' else 'accepted' end, placed_at
         from purchase_orders;
+        insert into forecast_records
+        select 'p' || i, current_date - back, 'mean', 1, 1, 1, 1, 1, 1, case when back > 28 then 1 end, false
+        from (select i, 100 + i % 300 from generate_series(1, {Many}) i
+              union all select i, back from generate_series(1, 5) i, generate_series(0, 99) back) as made (i, back);
+        insert into accuracy_falls select current_date - i, 0.5, 0.8 from generate_series(1, {Many}) i;
+        insert into corrections
+        select gen_random_uuid(), 'p' || i, 2, current_date - 9, current_date - 2, '', now() - i * interval '1 minute',
+               'test'
+        from generate_series(1, {Many}) i;
+        insert into events
+        select 'e' || i, 'Fair', 'other', null, day, day, now(), 'test'
+        from generate_series(1, {Many}) i, lateral (select current_date + 20 - i / 2 as day) as held;
+        insert into promotions
+        select event_id, name, null, array['p2'], first_day, last_day, 0.1, now(), 'test' from events;
         """;
 
     [Fact]

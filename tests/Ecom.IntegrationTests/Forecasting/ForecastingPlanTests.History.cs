@@ -1,0 +1,115 @@
+using Dapper;
+using Ecom.Forecasting;
+using Ecom.Forecasting.Jobs;
+using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Jobs;
+using Ecom.Testing;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Forecasting;
+
+/// <summary>Plans and records of past years, and what has to read the whole catalogue.</summary>
+public sealed partial class ForecastingPlanTests
+{
+    // Twenty products are left, with the history of all. The shop never told of a delivery; p2 is bought once.
+    private const string FewProducts = """
+        set local session_replication_role = replica;
+        delete from products where substr(product_id, 2)::int > 20;
+        delete from forecasts where substr(product_id, 2)::int > 20;
+        update purchase_orders
+        set expected_at = now() - make_interval(days => case when received_quantity = 0 then 2 else 90 end),
+            received_quantity = 0;
+        update supply set policy = 'once', last_day = current_date + 20, last_day_since = now() where product_id = 'p2';
+        analyze products, forecasts, purchase_orders;
+        """;
+
+    [Fact]
+    public async Task Plans_and_records_cost_what_they_give()
+    {
+        foreach (var from in new DateOnly?[] { _today.AddDays(-100), _today })
+        {
+            await AssertCheapAsync<EventStore>(store => store.ReadAsync(from, 0, Page, default));
+            await AssertCheapAsync<PromotionStore>(store => store.ReadAsync(from, null, 0, Page, default));
+            await AssertCheapAsync<PromotionStore>(store => store.ReadAsync(from, "p1", 0, Page, default));
+        }
+
+        await AssertCheapAsync<EventStore>(store => store.ReadAsync(null, Page, Page, default));
+        await AssertCheapAsync<PromotionStore>(store => store.ReadAsync(null, null, Page, Page, default));
+        await AssertCheapAsync<CorrectionStore>(store => store.ReadAllAsync(null, Page, Page, default));
+        await AssertCheapAsync<CorrectionStore>(store => store.ReadAllAsync("p1", 0, Page, default));
+        await AssertCheapAsync<CorrectionStore>(store => store.ReadAsync(["p1"], _today.AddYears(-1), default));
+        await AssertCheapAsync<AccuracyFalls>(falls => falls.ReadAsync(Page, Page, default));
+        await AssertCheapAsync<AccuracyFalls>(falls => falls.FindAsync(1, _today, default));
+        await AssertCheapAsync<ForecastRecords>(records => records.CompareAsync(_today, default));
+        await AssertCheapAsync<ForecastRecords>(
+            records => records.ReadAsync("method", _today.AddDays(-35), 0, Page, default));
+    }
+
+    [Fact]
+    public async Task What_reads_the_catalogue_reads_no_history()
+    {
+        await RunAsync(FewProducts);
+        foreach (var by in DemandTotals.Groups)
+        {
+            await AssertCheapAsync<DemandTotals>(totals => totals.ReadAsync(by, null, 0, Page, default));
+        }
+
+        await AssertCheapAsync<ForecastRecords>(
+            records => records.ReadAsync("category", _today.AddDays(-35), 0, Page, default));
+        await AssertCheapAsync<StockHealthStore>(stock => stock.ReadAsync(null, null, 0, Page, default));
+        await AssertCheapAsync<StockStore>(stock => stock.FollowSalesAsync(default));
+        await RunAsync("update products set stock = 1 where product_id = 'p2'");
+        await AssertCheapAsync<ReorderStore>(store => store.ReviseAsync(DateTimeOffset.UtcNow, default));
+    }
+
+    [Fact]
+    public async Task Proposals_are_revised_only_after_a_change_or_as_time_passes()
+    {
+        await RunAsync(FewProducts);
+        var clock = new SetClock(DateTimeOffset.UtcNow);
+        var store = Get<ReorderStore>();
+        using var job = new ReorderJob(
+            store, Get<IOptions<ForecastingOptions>>(), clock, Get<Leases>(), NullLogger<ReorderJob>.Instance);
+        await SettleAsync();
+        foreach (var table in new[] { "products", "forecasts", "supply", "purchase_orders", "reorder_proposals" })
+        {
+            await RunAsync($"update {table} set product_id = product_id where product_id = 'p1'");
+            await SettleAsync();
+        }
+
+        await RunAsync("delete from suppliers where supplier_id = 's1'");
+        await SettleAsync();
+        await RunAsync("insert into suppliers values ('new', 'New', null, null, null, null, now(), 'test')");
+        await SettleAsync();
+
+        // A change that commits only after a revision is not lost.
+        await using (var connection = await Database.OpenConnectionAsync())
+        {
+            await using var transaction = await connection.BeginTransactionAsync();
+            await connection.ExecuteAsync("update products set stock = 1 where product_id = 'p1'");
+            await store.ReviseAsync(clock.Now, default);
+            await transaction.CommitAsync();
+        }
+
+        await SettleAsync();
+        await store.DismissAsync(Assert.Single(await OpenAsync()).ProposalId, "test", clock.Now, default);
+        await SettleAsync();
+        Assert.Empty(await OpenAsync());
+        clock.Now += TimeSpan.FromHours(25);
+        await SettleAsync();
+        Assert.Single(await OpenAsync());
+
+        async Task<IEnumerable<ReorderProposal>> OpenAsync() =>
+            (await store.ReadAsync("open", null, 0, Page, default)).Where(proposal => proposal.ProductId == "p1");
+
+        // It revises, once more if that changed a proposal, and then only asks whether there are changes.
+        async Task SettleAsync()
+        {
+            Assert.Contains(await Plans.RowsOfAsync(() => job.LookAsync(default)), node => node.Node == "ModifyTable");
+            await job.LookAsync(default);
+            Assert.InRange((await Plans.RowsOfAsync(() => job.LookAsync(default))).Count, 1, 2);
+        }
+    }
+}
