@@ -37,7 +37,7 @@ public sealed class FeatureStorePlanTests(Backends backends)
             device, ip, ip_network, card, amount, backfill)
         select gen_random_uuid(), 0, gen_random_uuid(),
                (array['ProductViewed', 'CustomerIdentified', 'OrderPlaced', 'PaymentAttempted'])[1 + i % 4],
-               now() - i * interval '500000 minutes' / {{Many}}, 'c' || i / 4, 'b' || i / 4, 'p' || i % 1000, 'r' || i,
+               now() - interval '500000 minutes' / {{Many}} * i, 'c' || i / 4, 'b' || i / 4, 'p' || i % 1000, 'r' || i,
                's' || i / 4, 'd' || i / 4, 'i' || i / 4, 'n' || i / 100, 'k' || i / 4, 100, false
         from generate_series(1, {{Many}}) i;
         insert into identities select 'b' || i, 'c' || i, now() from generate_series(1, {{Many}}) i;
