@@ -9,3 +9,7 @@ create index ix_forecast_records_waiting on forecast_records (origin) where sold
 -- Proposals ask whether the shop ever told of a delivery, and whether what is bought once has been bought.
 create index ix_purchase_orders_received on purchase_orders (received_at) where received_quantity > 0;
 create index ix_purchase_orders_product_id on purchase_orders (product_id, placed_at);
+
+-- The few open orders, in the order of their list.
+create index ix_purchase_orders_open_placed_at on purchase_orders (placed_at desc, order_id)
+    where cancelled_at is null and received_quantity < quantity;
