@@ -67,11 +67,17 @@ internal static class Composition
     private static OnlineFeatures OnlineOf(IServiceProvider services)
     {
         var generations = services.GetRequiredService<Generations>();
+        var pace = services.GetRequiredService<RebuildPace>();
         return new OnlineFeatures(
             services.GetRequiredService<IConnectionMultiplexer>(),
             services.GetRequiredService<FeatureSet>(),
             "feature-store",
-            () => generations.Written,
+            () =>
+            {
+                // Every live read and write asks this; a rebuild names its generation itself.
+                pace.NoteLiveWork();
+                return generations.Written;
+            },
             generations.RefreshIfOldAsync,
             services.GetRequiredService<TimeProvider>());
     }

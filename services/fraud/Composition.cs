@@ -30,6 +30,7 @@ internal static class Composition
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddRedis();
         builder.AddServiceClient<MessageLog>("Ingestion");
+        builder.AddServiceClient<LogLength>("Ingestion");
         builder.Services.AddOptions<FraudOptions>()
             // A setting that nobody reads is a rule that somebody believes in.
             .BindConfiguration(FraudOptions.Section, binder => binder.ErrorOnUnknownConfiguration = true)
@@ -160,11 +161,17 @@ internal static class Composition
     private static OnlineFeatures OnlineOf(IServiceProvider services)
     {
         var generations = services.GetRequiredService<Generations>();
+        var pace = services.GetRequiredService<RebuildPace>();
         return new OnlineFeatures(
             services.GetRequiredService<IConnectionMultiplexer>(),
             services.GetRequiredService<FeatureSet>(),
             "fraud",
-            () => generations.Written,
+            () =>
+            {
+                // Every live read and write asks this; a rebuild names its generation itself.
+                pace.NoteLiveWork();
+                return generations.Written;
+            },
             generations.RefreshIfOldAsync,
             services.GetRequiredService<TimeProvider>());
     }

@@ -10,7 +10,6 @@ namespace Ecom.Cli.Commands;
 /// <summary><c>./ecom rebuild</c></summary>
 internal static class RebuildCommand
 {
-    private const int DefaultVerified = 10_000;
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
     private static readonly Argument<string> _service = new("service")
@@ -20,7 +19,7 @@ internal static class RebuildCommand
 
     private static readonly Option<int?> _verify = new("--verify")
     {
-        Description = $"Compares so many entities with the previous generation; default {DefaultVerified}.",
+        Description = $"Compares so many entities with the previous generation; default {Rebuild.DefaultVerified}.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -64,7 +63,7 @@ internal static class RebuildCommand
     {
         using var client = new SystemClient(new InstanceDirectory(Repository.MainInstance));
         var service = parsed.GetValue(_service)!;
-        var verify = parsed.GetResult(_verify) is null ? 0 : parsed.GetValue(_verify) ?? DefaultVerified;
+        var verify = parsed.GetResult(_verify) is null ? 0 : parsed.GetValue(_verify) ?? Rebuild.DefaultVerified;
         var isJson = parsed.GetValue(_asJson);
         RebuildResult? result = null;
         if (isJson)

@@ -30,6 +30,10 @@ internal static class StatusCommand
         else
         {
             AnsiConsole.Write(Table(processes));
+            foreach (var process in processes.Where(process => process.Rebuild is not null))
+            {
+                AnsiConsole.MarkupLineInterpolated($"[yellow]{process.Name}: {process.Rebuild}[/]");
+            }
         }
 
         return processes.All(process => process.Ready || process.Kind == "server") ? 0 : 1;

@@ -178,8 +178,8 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         var services = await Task.WhenAll(ServiceDefinition.All.Select(async service =>
         {
             var process = instance.Processes.Find(service.Name);
-            var ready = process is not null && await _services.IsReadyAsync(service, cancellation);
-            return Describe(service.Name, "service", process, ready);
+            var (ready, rebuild) = process is null ? default : await _services.ReadHealthAsync(service, cancellation);
+            return Describe(service.Name, "service", process, ready) with { Rebuild = rebuild };
         }));
         var given = ServerChoice.Given(instance);
         var servers = await Task.WhenAll(PrivateInfrastructure.Processes

@@ -21,5 +21,8 @@ internal sealed record ProcessStatus
 
     public required bool Ready { get; init; }
 
+    /// <summary>How far a rebuild of what it keeps in Redis is, in the service's words; null if none runs.</summary>
+    public string? Rebuild { get; init; }
+
     public long MemoryBytes { get; init; }
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
@@ -11,6 +12,9 @@ namespace Ecom.Cli.Services;
 /// <param name="report">Called with the progress, every two seconds.</param>
 internal sealed class Rebuild(SystemClient client, Action<string> report)
 {
+    /// <summary>Entities that are compared unless another number is given.</summary>
+    public const int DefaultVerified = 10_000;
+
     public static readonly string[] Services = ["feature-store", "fraud", "recommendation", "profiling"];
 
     /// <summary>Those whose generations can be compared.</summary>
@@ -21,6 +25,20 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
     private long _reported;
 
     private double Seconds => Math.Round(Stopwatch.GetElapsedTime(_began).TotalSeconds, 1);
+
+    /// <summary>What an answer of <c>/health/ready</c> says of a rebuild; null if nothing.</summary>
+    public static string? ProgressIn(string health)
+    {
+        try
+        {
+            return JsonNode.Parse(health).Rows()
+                .FirstOrDefault(check => (string?)check["name"] == "rebuild")?["description"]?.GetValue<string>();
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
 
     /// <param name="service">One of <see cref="Services"/>.</param>
     /// <param name="verify">Entities to compare; 0 is none.</param>
@@ -81,7 +99,8 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
             ? whole.ToString("N0", CultureInfo.InvariantCulture)
             : "?";
         var done = (building?["done"]?.GetValue<long>() ?? 0).ToString("N0", CultureInfo.InvariantCulture);
-        return $"generation {Number(building)}: {done} of {expected} records";
+        var left = building?["secondsLeft"]?.GetValue<double>() is { } seconds ? $" (about {seconds:0} s left)" : "";
+        return $"generation {Number(building)}: {done} of {expected} records{left}";
     }
 
     private async Task<RebuildResult> RefreshListsAsync(CancellationToken cancellation)

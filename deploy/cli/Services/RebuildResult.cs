@@ -8,7 +8,7 @@ internal sealed record RebuildResult
     /// <summary>The generation that serves now; null where there are none.</summary>
     public long? Generation { get; init; }
 
-    /// <summary>Records that it was filled from: events, payments and messages, lists, or profiles.</summary>
+    /// <summary>Records that it was filled from: events, payments, lists, or profiles.</summary>
     public required long Records { get; init; }
 
     /// <summary>From the request to the switch.</summary>

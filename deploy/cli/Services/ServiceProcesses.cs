@@ -95,8 +95,13 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
             + $"The whole log: ./ecom logs {service.Name}. When the cause is removed: ./ecom up");
     }
 
-    public async Task<bool> IsReadyAsync(ServiceDefinition service, CancellationToken cancellation) =>
-        (await AskAsync(service, cancellation)).Ready;
+    /// <summary>Whether a service is ready, and what it says of a rebuild.</summary>
+    public async Task<(bool Ready, string? Rebuild)> ReadHealthAsync(
+        ServiceDefinition service, CancellationToken cancellation)
+    {
+        var (ready, answer) = await AskAsync(service, cancellation);
+        return (ready, Rebuild.ProgressIn(answer));
+    }
 
     public Task StopAsync(string name, CancellationToken cancellation) =>
         instance.Processes.StopAsync(name, OwnProcesses.Terminate, _patience, cancellation);
@@ -109,7 +114,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
             var address = new Uri(ServiceEnvironment.AddressOf(instance, service), ReadyPath);
             using var response = await client.GetAsync(address, cancellation);
             var body = await response.Content.ReadAsStringAsync(cancellation);
-            return (response.StatusCode == HttpStatusCode.OK, $"{(int)response.StatusCode} {body}");
+            return (response.StatusCode == HttpStatusCode.OK, body.Length > 0 ? body : $"{(int)response.StatusCode}");
         }
         catch (HttpRequestException failure)
         {

@@ -19,8 +19,9 @@ internal sealed partial class HistoryRebuild(
     GenerationWriter writer,
     LogFills fills,
     Positions positions,
+    RebuildPace pace,
     Leases leases,
-    ILogger<HistoryRebuild> logger) : RebuildJob(generations, epochs, leases, logger)
+    ILogger<HistoryRebuild> logger) : RebuildJob(generations, epochs, pace, leases, logger)
 {
     // What comes together changes each entity once. Redis takes the ids of some thousand messages at most.
     private const int MessagesAtOnce = 1_000;

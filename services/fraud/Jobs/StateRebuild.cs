@@ -28,8 +28,9 @@ internal sealed class StateRebuild(
     Positions positions,
     RecentChanges recent,
     IServiceProvider services,
+    RebuildPace pace,
     Leases leases,
-    ILogger<StateRebuild> logger) : RebuildJob(generations, epochs, leases, logger)
+    ILogger<StateRebuild> logger) : RebuildJob(generations, epochs, pace, leases, logger)
 {
     private const int PaymentsAtOnce = 1_000;
 
@@ -57,13 +58,15 @@ internal sealed class StateRebuild(
         var first = await log.ReadAsync(inLog ? building.Reached![LogMark.Length..] : null, cancellation);
         await generation.AwaitWritersAsync(cancellation);
         var store = online.InGeneration(building.Number);
-        var filled = inLog ? building.Done : await FillPaymentsAsync(store, building, progress, cancellation);
+        var expected = await ledger.CountAsync(cancellation)
+            + await services.GetRequiredService<LogLength>().EstimateAsync(cancellation);
+        var filled = inLog ? building.Done : await FillPaymentsAsync(store, building, expected, progress, cancellation);
         return filled is { } payments
             ? payments + await FillFromLogAsync(
                 store,
                 log,
                 first,
-                (done, next) => progress(new RebuildProgress(payments + done, Expected: null, LogMark + next)),
+                (done, next) => progress(new RebuildProgress(payments + done, expected, LogMark + next)),
                 cancellation)
             : null;
     }
@@ -81,10 +84,10 @@ internal sealed class StateRebuild(
     private async Task<long?> FillPaymentsAsync(
         RedisFeatureStore store,
         Generation building,
+        long expected,
         Func<RebuildProgress, Task<bool>> progress,
         CancellationToken cancellation)
     {
-        var expected = await ledger.CountAsync(cancellation);
         var before = building.Reached is null ? 0 : building.Done;
         return before + await PutInAsync(
             ledger.RangesAsync(building.Reached?[PaymentMark.Length..] ?? "", PaymentsAtOnce, cancellation),
@@ -104,7 +107,7 @@ internal sealed class StateRebuild(
             async page =>
             {
                 await writer.FillAsync(store, page.Messages.Select(Read), cancellation);
-                return page.Messages.Count;
+                return LogLength.Of(page);
             },
             (done, page) => progress(done, page.Next),
             cancellation);

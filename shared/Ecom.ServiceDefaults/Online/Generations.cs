@@ -26,6 +26,9 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     /// <summary>The active generation as it was read last.</summary>
     public Generation Active => Current.Active;
 
+    /// <summary>The generation that is building, as it was read last; null if none is.</summary>
+    public Generation? Building => _view?.Building;
+
     private View Current => _view ?? throw new InvalidOperationException("Generations have not been read yet.");
 
     /// <summary>Reads which generations are active and building; every second on every replica.</summary>

@@ -9,7 +9,8 @@ public static class OnlineStateExtensions
     /// <summary>
     /// Adds the generations of a service's online state and the watch that notices when Redis lost them. Needs
     /// AddPostgres, AddRedis and a table <c>generations</c>; call it before AddMessaging: the first message must find
-    /// the generations known. The service adds its own <see cref="RebuildJob"/>.
+    /// the generations known. The service adds its own <see cref="RebuildJob"/>, and tells
+    /// <see cref="RebuildPace"/> of its reads and writes.
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="definitions">Version of the definitions of the state.</param>
@@ -17,6 +18,8 @@ public static class OnlineStateExtensions
         this WebApplicationBuilder builder, Func<IServiceProvider, string> definitions)
     {
         builder.Services.AddSingleton<Generations>();
+        builder.Services.AddSingleton<RebuildPace>();
+        builder.Services.AddHealthChecks().AddCheck<RebuildCheck>("rebuild", tags: ["watch"]);
         builder.Services.AddHostedService<CountedEventsWatch>();
         builder.Services.AddHostedService(
             services => ActivatorUtilities.CreateInstance<GenerationWatch>(services, definitions(services)));

@@ -15,19 +15,17 @@ namespace Ecom.ServiceDefaults.Online;
 /// </remarks>
 /// <param name="generations">The generations.</param>
 /// <param name="epochs">Tells whether Redis still has what was filled.</param>
+/// <param name="pace">Gives way to live work.</param>
 /// <param name="leases">The service's leases.</param>
 /// <param name="logger">Where progress is logged.</param>
 public abstract partial class RebuildJob(
-    Generations generations, RedisEpoch epochs, Leases leases, ILogger logger)
+    Generations generations, RedisEpoch epochs, RebuildPace pace, Leases leases, ILogger logger)
     : LeasedJob("rebuild", TimeSpan.FromSeconds(1), leases, logger)
 {
     /// <summary>
     /// How long a generation is written, or no longer read, before it is filled, or deleted: every replica has noticed.
     /// </summary>
     public static readonly TimeSpan Delay = TimeSpan.FromSeconds(4);
-
-    // While Redis takes one group in, the next is read and computed.
-    private const int GroupsAtOnce = 3;
 
     private readonly ILogger _logger = logger;
 
@@ -55,7 +53,7 @@ public abstract partial class RebuildJob(
     protected abstract Task<(int Compared, int Differing)> CompareAsync(
         int active, int building, int limit, CancellationToken cancellation);
 
-    /// <summary>Puts in group after group, some of them at once.</summary>
+    /// <summary>Puts in group after group, as fast as live work allows.</summary>
     /// <param name="groups">What is to be put in.</param>
     /// <param name="putIn">Puts a group in and says how many records it had.</param>
     /// <param name="progress">
@@ -63,33 +61,17 @@ public abstract partial class RebuildJob(
     /// </param>
     /// <param name="cancellation">Ends it.</param>
     /// <returns>How many records were put in; null if it was stopped.</returns>
-    protected static async Task<long?> PutInAsync<T>(
+    protected Task<long?> PutInAsync<T>(
         IAsyncEnumerable<T> groups,
         Func<T, Task<long>> putIn,
         Func<long, T, Task<bool>> progress,
-        CancellationToken cancellation)
-    {
-        ArgumentNullException.ThrowIfNull(groups);
-        ArgumentNullException.ThrowIfNull(progress);
-        var done = 0L;
-        var underWay = new Queue<(T Group, Task<long> Records)>();
-        await foreach (var next in groups.WithCancellation(cancellation))
-        {
-            underWay.Enqueue((next, Task.Run(() => putIn(next), cancellation)));
-            if (underWay.Count == GroupsAtOnce)
-            {
-                var (group, records) = underWay.Dequeue();
-                done += await records;
-                if (!await progress(done, group))
-                {
-                    await Task.WhenAll(underWay.Select(one => one.Records));
-                    return null;
-                }
-            }
-        }
-
-        return done + (await Task.WhenAll(underWay.Select(one => one.Records))).Sum();
-    }
+        CancellationToken cancellation) =>
+        pace.PutInAsync(
+            groups,
+            putIn,
+            progress,
+            () => RebuildPace.IsUrgent(generations.Active, generations.Building),
+            cancellation);
 
     /// <summary>Deletes every key of a generation.</summary>
     protected abstract Task DropAsync(int generation, CancellationToken cancellation);

@@ -1,10 +1,12 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Ecom.Cli.Services;
 using Ecom.Contracts.Behaviour;
 using Ecom.FeatureStore.Definitions;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.Online;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -25,7 +27,12 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
         await PublishAsync(0, 30);
         await fixture.QuiesceAsync();
         await EqualsExpectedAsync(old);
+        Assert.Null(Rebuild.ProgressIn(await client.GetStringAsync("/health/ready")));
         await client.PostAsync("/v1/generations", null);
+        Assert.StartsWith(
+            "Building generation 2: ",
+            Rebuild.ProgressIn(await client.GetStringAsync("/health/ready")),
+            StringComparison.Ordinal);
         await PublishAsync(30, 30);
         await fixture.QuiesceAsync();
         await Eventually.ReadAsync(
@@ -35,6 +42,21 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
 
         await EqualsExpectedAsync(old.InGeneration(2));
         await Eventually.BeTrueAsync(() => Task.FromResult(online.Active.Generation == 2));
+        Assert.Null(Rebuild.ProgressIn(await client.GetStringAsync("/health/ready")));
+    }
+
+    [Fact]
+    public async Task A_read_is_live_work_and_a_look_at_the_health_is_not()
+    {
+        using var client = fixture.First.CreateClient(Scopes.Admin);
+        var pace = fixture.First.Services.GetRequiredService<RebuildPace>();
+        await fixture.QuiesceAsync();
+        pace.TakeLiveWork();
+
+        await client.GetStringAsync("/health/ready");
+        Assert.False(pace.TakeLiveWork());
+        await client.GetStringAsync("/v1/features/customer/somebody");
+        Assert.True(pace.TakeLiveWork());
     }
 
     [Fact]

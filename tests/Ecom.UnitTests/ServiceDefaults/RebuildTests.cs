@@ -1,0 +1,99 @@
+using Ecom.ServiceDefaults.Online;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace Ecom.UnitTests.ServiceDefaults;
+
+/// <summary>When a rebuild gives way, and what it says of its progress.</summary>
+public sealed class RebuildTests
+{
+    private static readonly Generation _building = new()
+    {
+        Number = 2,
+        State = "building",
+        Definitions = "1",
+        Done = 0,
+        CreatedAt = DateTimeOffset.UnixEpoch,
+        ChangedAt = DateTimeOffset.UnixEpoch,
+        AgeSeconds = 0,
+    };
+
+    [Theory]
+    [InlineData("------", false, 100, "", 3)]
+    [InlineData("LLLLLL", false, 100, "400 400 400 400 400 400", 1)]
+    [InlineData("--L--L", false, 100, "400 400", 3)]
+    [InlineData("LL", false, 60_000, "5000 5000", 1)]
+    [InlineData("LLLLLL", true, 100, "", 3)]
+    public async Task After_live_work_a_group_goes_alone_and_a_pause_follows_unless_it_is_urgent(
+        string live, bool isUrgent, int milliseconds, string pauses, int atOnce)
+    {
+        var clock = new PauseClock();
+        var pace = new RebuildPace(clock);
+        var (read, noted, most) = (0, 0L, 0L);
+        var groups = live.ToAsyncEnumerable().Select(work =>
+        {
+            clock.Milliseconds += milliseconds;
+            most = Math.Max(most, ++read - noted);
+            if (work == 'L')
+            {
+                pace.NoteLiveWork();
+            }
+
+            return work;
+        });
+
+        var done = await pace.PutInAsync(
+            groups, _ => Task.FromResult(1L), (sum, _) => Task.FromResult((noted = sum) > 0), () => isUrgent, default);
+
+        Assert.Equal(live.Length, done);
+        Assert.Equal(pauses, string.Join(' ', clock.Pauses));
+        Assert.Equal(atOnce, most);
+    }
+
+    [Theory]
+    [InlineData(false, 10, 100L, false)]
+    [InlineData(false, 10, null, false)]
+    [InlineData(true, 10, 100L, true)]
+    [InlineData(false, 101, 100L, true)]
+    public void It_is_urgent_after_a_loss_and_when_it_runs_after_new_events(
+        bool isLost, long done, long? expected, bool isUrgent)
+    {
+        var active = _building with { State = "active", LostAt = isLost ? DateTimeOffset.UnixEpoch : null };
+
+        Assert.Equal(isUrgent, RebuildPace.IsUrgent(active, _building with { Done = done, Expected = expected }));
+    }
+
+    [Theory]
+    [InlineData(0, null, 2, "0 records, time left unknown")]
+    [InlineData(0, 4_000L, 5, "0 of 4,000 records, time left unknown")]
+    [InlineData(1_000, 4_000L, 14, "1,000 of 4,000 records, about 30 s left")]
+    [InlineData(1_000, 4_000L, 104, "1,000 of 4,000 records, about 5 min left")]
+    [InlineData(4_100, 4_000L, 14, "4,100 records, time left unknown")]
+    public void The_time_left_follows_from_the_pace_since_filling_began(
+        long done, long? expected, double age, string said)
+    {
+        var result = RebuildCheck.ResultOf(_building with { Done = done, Expected = expected, AgeSeconds = age });
+
+        Assert.Equal(HealthStatus.Degraded, result.Status);
+        Assert.Equal($"Building generation 2: {said}.", result.Description);
+        Assert.Equal(said.Contains("about", StringComparison.Ordinal), result.Data.ContainsKey("secondsLeft"));
+    }
+
+    /// <summary>Notes each pause and lets it pass at once.</summary>
+    private sealed class PauseClock : TimeProvider
+    {
+        public long Milliseconds { get; set; }
+
+        public List<long> Pauses { get; } = [];
+
+        public override long TimestampFrequency => 1_000;
+
+        public override long GetTimestamp() => Milliseconds;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            Pauses.Add((long)dueTime.TotalMilliseconds);
+            Milliseconds += Pauses[^1];
+            return base.CreateTimer(callback, state, TimeSpan.Zero, period);
+        }
+    }
+}
