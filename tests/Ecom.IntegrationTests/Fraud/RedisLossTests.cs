@@ -3,14 +3,14 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
-using Ecom.Contracts.Behaviour;
-using Ecom.Contracts.Orders;
 using Ecom.Features;
 using Ecom.Fraud;
 using Ecom.Fraud.Endpoints;
+using Ecom.Fraud.Jobs;
 using Ecom.Fraud.Storage;
 using Ecom.Ingestion;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing;
@@ -37,6 +37,8 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     private OwnRedis _server = null!;
     private ConnectionMultiplexer _redis = null!;
     private HttpClient _client = null!;
+
+    private Generation Active => _fraud.Services.GetRequiredService<Generations>().Active;
 
     public async Task InitializeAsync()
     {
@@ -120,12 +122,32 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await _server.StartAsync();
 
         await Eventually.BeTrueAsync(async () => _redis.IsConnected && await IsWholeAsync());
-        var after = await StatesAsync(1);
-        Assert.True(before.Count > 10, $"{before.Count} states are too few to mean anything.");
-        Assert.Equal(before.Keys.Order(), after.Keys.Order());
-        foreach (var (entity, fields) in before)
+        Assert.Equal(1, Active.Number);
+        await AssertRememberedAsync(before);
+    }
+
+    [Fact]
+    public async Task Whatever_beginning_of_its_file_is_left_the_rest_is_found()
+    {
+        var random = new Random(1);
+        foreach (var (round, keepsPosition) in new[] { true, true, false }.Index())
         {
-            Assert.Equal(fields, after[entity]);
+            await PositionAsync();
+            var withPosition = _server.ReadFiles();
+            await RememberAsync(round);
+            var before = await StatesAsync(1);
+            await _server.KillAsync();
+            var files = _server.ReadFiles();
+            var last = files.Keys.Where(name => name.EndsWith(".incr.aof", StringComparison.Ordinal))
+                .MaxBy(name => int.Parse(name.Split('.')[2], CultureInfo.InvariantCulture))!;
+            var least = keepsPosition ? withPosition[last].Length : 0;
+            files[last] = files[last][..random.Next(least, files[last].Length)];
+            _server.ReplaceFiles(files);
+            await _server.StartAsync();
+
+            await Eventually.BeTrueAsync(async () => _redis.IsConnected && await IsWholeAsync());
+            Assert.True(Active.Number == 1 || !keepsPosition, "The generation was replaced for no reason.");
+            await AssertRememberedAsync(before);
         }
     }
 
@@ -164,6 +186,9 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
 
         var generation = await ActiveAsync(after: 1);
         Assert.InRange(generation.GetProperty("done").GetInt32(), 1_004, 1_020);
+        var log = await _fraud.Services.GetRequiredService<MessageLog>().ReadAsync(null, default);
+        Assert.Equal(12, await _fraud.Services.GetRequiredService<LogLength>().EstimateAsync(default));
+        Assert.Equal(12, LogLength.Of(log));
         var next = await AssessAsync("next", "c1", "d1");
         Assert.Equal((1, 0), (next.Features["device_payments_1h"], next.Features["device_failures_1h"]));
     }
@@ -200,9 +225,10 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         return [.. payments.Order(StringComparer.Ordinal)];
     }
 
-    private async Task RememberAsync()
+    private async Task RememberAsync(int round = 0)
     {
-        var events = Enumerable.Range(0, 12).Select(i => (object)new
+        var first = 12 * round;
+        var events = Enumerable.Range(first, 12).Select(i => (object)new
         {
             type = "track",
             @event = i % 4 == 0 ? "Order Completed" : "Product Viewed",
@@ -222,24 +248,25 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         using var sender = _ingestion.CreateClient(Scopes.Ingest);
         using var answer = await sender.PostAsJsonAsync("/v1/batch", new { batch = events });
         Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
-        for (var i = 0; i < 12; i++)
+        for (var i = first; i < first + 12; i++)
         {
             await AssessAsync($"before-{i}", $"c{i % 3}", $"d{i % 3}", succeeded: i % 4 == 1 ? false : null);
         }
 
         // Labels, one of them twice.
-        foreach (var (payment, fraud) in new[] { ("before-0", true), ("before-0", true), ("before-1", false) })
+        foreach (var (number, fraud) in new[] { (first, true), (first, true), (first + 1, false) })
         {
+            var payment = $"before-{number}";
             using var labelled = await _client.PostAsJsonAsync("/v1/labels", new { paymentId = payment, fraud });
             labelled.EnsureSuccessStatusCode();
         }
 
         await Eventually.BeTrueAsync(async () =>
-            await ScalarAsync("select count(*) from labels where counted is not null") == 3);
+            await ScalarAsync("select count(*) from labels where counted is not null") == 3 * (round + 1));
 
         // An outcome that comes later.
-        await AssessAsync("before-2", "c2", "d2", succeeded: false);
-        await Eventually.ReadAsync(() => Task.FromResult(_consumed.Count), count => count == 12);
+        await AssessAsync($"before-{first + 2}", "c2", "d2", succeeded: false);
+        await Eventually.ReadAsync(() => Task.FromResult(_consumed.Count), count => count == first + 12);
     }
 
     // Returns when Redis is told a further one.
@@ -254,8 +281,16 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
 
     private async Task<bool> IsWholeAsync() =>
         await _fraud.Services.GetRequiredService<RedisEpoch>().TryReadAsync() is { } epoch
-        && _fraud.Services.GetRequiredService<Generations>().Active is { Number: 1, IsLost: false } active
+        && Active is { IsLost: false } active
         && active.Epoch == epoch;
+
+    private async Task AssertRememberedAsync(Dictionary<string, SortedDictionary<string, string>> before)
+    {
+        var after = await StatesAsync(Active.Number);
+        Assert.True(before.Count > 10, $"{before.Count} states are too few to mean anything.");
+        Assert.Equal(before.Keys.Order(), after.Keys.Order());
+        Assert.All(before, state => Assert.Equal(state.Value, after[state.Key]));
+    }
 
     // Every stored hash of a generation but that of the shop, which has each payment meanwhile too, and the note on
     // pruning, which differs with the order of arrival.
@@ -283,8 +318,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     private async Task<JsonElement> ActiveAsync(int after) => await Eventually.ReadAsync(
         async () => (await _client.GetFromJsonAsync<JsonElement[]>("/v1/generations"))!
             .First(generation => generation.GetProperty("state").GetString() == "active"),
-        active => active.GetProperty("number").GetInt32() > after
-            && _fraud.Services.GetRequiredService<Generations>().Active.Number > after);
+        active => active.GetProperty("number").GetInt32() > after && Active.Number > after);
 
     private async Task FlushAsync(bool keepMarker = false)
     {
@@ -337,31 +371,5 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     {
         await using var connection = new NpgsqlConnection(_database.ConnectionString);
         return await connection.QuerySingleAsync<long>(sql);
-    }
-
-    /// <summary>Counts views and orders once they are remembered: they leave no row to wait for.</summary>
-    private sealed class ConsumedEvents : IConsumeObserver
-    {
-        private int _count;
-
-        public int Count => Volatile.Read(ref _count);
-
-        public Task PreConsume<T>(ConsumeContext<T> context)
-            where T : class => Task.CompletedTask;
-
-        public Task PostConsume<T>(ConsumeContext<T> context)
-            where T : class
-        {
-            Interlocked.Add(ref _count, context.Message switch
-            {
-                InteractionsRecorded views => views.Interactions.Count,
-                OrderPlaced => 1,
-                _ => 0,
-            });
-            return Task.CompletedTask;
-        }
-
-        public Task ConsumeFault<T>(ConsumeContext<T> context, Exception exception)
-            where T : class => Task.CompletedTask;
     }
 }
