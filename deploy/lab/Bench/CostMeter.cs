@@ -2,7 +2,7 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Processor time that all processes of a system take: at rest, and for one request.</summary>
+/// <summary>Processor time that all processes of a system take for one request.</summary>
 /// <param name="instance">The system.</param>
 /// <param name="lanes">Requests under way at most.</param>
 internal sealed class CostMeter(InstanceDirectory instance, int lanes)
@@ -10,29 +10,6 @@ internal sealed class CostMeter(InstanceDirectory instance, int lanes)
     // What was just compiled costs less from then on.
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan _duration = TimeSpan.FromSeconds(8);
-
-    // After many events, lists, profiles and forecasts are made for some time.
-    private const double QuietCores = 0.4;
-    private const int MostLooks = 12;
-    private static readonly TimeSpan _look = TimeSpan.FromSeconds(5);
-
-    // Processor seconds a second when nobody asks anything and what came before is worked off.
-    public async Task<double> IdleAsync(CancellationToken cancellation)
-    {
-        for (var look = 0; look < MostLooks && await CoresAsync(_look, cancellation) > QuietCores; look++)
-        {
-        }
-
-        return await CoresAsync(_duration, cancellation);
-    }
-
-    private async Task<double> CoresAsync(TimeSpan during, CancellationToken cancellation)
-    {
-        var meter = new CpuMeter(instance);
-        meter.Start();
-        await Task.Delay(during, cancellation);
-        return SecondsOfSystem(meter) / during.TotalSeconds;
-    }
 
     // Microseconds for one request, less what the system takes at rest.
     public async Task<double> CostOfAsync(

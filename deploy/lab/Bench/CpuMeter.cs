@@ -9,7 +9,28 @@ internal sealed class CpuMeter(InstanceDirectory instance)
     public const string Generator = "load generator";
     private const string Machine = "";
     private const double TicksPerSecond = 100;
+
+    // After many events, lists, profiles and forecasts are made for some time.
+    private const double QuietCores = 0.4;
+    private const int MostLooks = 12;
+    private static readonly TimeSpan _look = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan _rest = TimeSpan.FromSeconds(10);
+
     private Dictionary<string, double> _before = [];
+
+    /// <summary>Cores that each process takes when nobody asks anything and what came before is worked off.</summary>
+    public async Task<IReadOnlyDictionary<string, double>> IdleAsync(CancellationToken cancellation)
+    {
+        for (var look = 0; look < MostLooks; look++)
+        {
+            if ((await CoresAsync(_look, cancellation)).Values.Sum() <= QuietCores)
+            {
+                break;
+            }
+        }
+
+        return await CoresAsync(_rest, cancellation);
+    }
 
     /// <summary>Everything from here on counts.</summary>
     public void Start() => _before = Read();
@@ -25,6 +46,14 @@ internal sealed class CpuMeter(InstanceDirectory instance)
         spent.Remove(Machine, out var all);
         others = Math.Max(0, all - spent.Values.Sum());
         return spent.Where(pair => pair.Value > 0).OrderByDescending(pair => pair.Value).ToDictionary();
+    }
+
+    private async Task<Dictionary<string, double>> CoresAsync(TimeSpan during, CancellationToken cancellation)
+    {
+        Start();
+        await Task.Delay(during, cancellation);
+        return Stop(out _).Where(process => process.Key != Generator)
+            .ToDictionary(process => process.Key, process => process.Value / during.TotalSeconds);
     }
 
     private Dictionary<string, double> Read()

@@ -5,11 +5,14 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Memory of the services as they are now, and how long everything takes to start.</summary>
+/// <summary>Memory and processor use of the services at rest, and how long everything takes to start.</summary>
 internal sealed class FootprintBench(InstanceDirectory instance)
 {
     private const double KibibytesPerMebibyte = 1024;
     private static readonly TimeSpan _settle = TimeSpan.FromSeconds(30);
+
+    /// <summary>Seconds from starting until every service is ready.</summary>
+    public static BenchTarget Ready { get; } = new(10, 5, AtLeast: false);
 
     /// <param name="cold">Stops everything first and times the start.</param>
     /// <param name="report">Called with each stage.</param>
@@ -18,12 +21,20 @@ internal sealed class FootprintBench(InstanceDirectory instance)
     {
         var ready = cold ? await RestartAsync(report, cancellation) : (double?)null;
         var services = ServiceDefinition.All.Select(service => service.Name).ToHashSet();
-        var memory = ProcessTree.Of(instance).ToDictionary(group => group.Key, group => group.Select(Read).ToArray());
-        if (services.Except(memory.Keys).ToArray() is { Length: > 0 } down)
+        if (services.Except(ProcessTree.Of(instance).Select(group => group.Key)).ToArray() is { Length: > 0 } down)
         {
             throw new SetupException($"{string.Join(", ", down)} does not run. Run ./ecom up.");
         }
 
+        report("waiting until the system is at rest, and watching it");
+        return ResultOf(services, await new CpuMeter(instance).IdleAsync(cancellation), ready);
+    }
+
+    private BenchResult ResultOf(HashSet<string> services, IReadOnlyDictionary<string, double> cores, double? ready)
+    {
+        var memory = ProcessTree.Of(instance).ToDictionary(group => group.Key, group => group.Select(Read).ToArray());
+        double Percent(bool ofServices) => Math.Round(
+            100 * cores.Where(pair => services.Contains(pair.Key) == ofServices).Sum(pair => pair.Value), 1);
         double Sum(Func<Memory, double> of, bool ofServices) => Math.Round(memory
             .Where(pair => services.Contains(pair.Key) == ofServices).Sum(pair => pair.Value.Sum(of)));
         var metrics = new Dictionary<string, double>
@@ -31,6 +42,8 @@ internal sealed class FootprintBench(InstanceDirectory instance)
             ["residentMiB"] = Sum(read => read.Resident, ofServices: true),
             ["proportionalMiB"] = Sum(read => read.Proportional, ofServices: true),
             ["serversProportionalMiB"] = Sum(read => read.Proportional, ofServices: false),
+            ["idlePercentOfCore"] = Percent(ofServices: true),
+            ["serversIdlePercentOfCore"] = Percent(ofServices: false),
         };
         if (ready is { } seconds)
         {
@@ -44,18 +57,19 @@ internal sealed class FootprintBench(InstanceDirectory instance)
             Metrics = metrics,
             Yardstick = new Dictionary<string, double> { ["thisCommandResidentMiB"] = Math.Round(own.Resident) },
             Ratio = Math.Round(metrics["residentMiB"] / services.Count / own.Resident, 2),
-            Processes = ByProcess(memory),
+            Processes = ByProcess(memory, cores),
             Targets = new Dictionary<string, BenchTarget>
             {
-                ["residentMiB"] = new(1.5 * 1024, 1024, AtLeast: false),
-                ["readySeconds"] = new(60, 25, AtLeast: false),
+                ["residentMiB"] = new(Math.Round(1.2 * 1024), 1024, AtLeast: false),
+                ["idlePercentOfCore"] = new(5, 2, AtLeast: false),
+                ["readySeconds"] = Ready,
             },
             Notes = ["Resident counts pages that processes share in each of them; proportional divides them."],
         };
     }
 
     private static Dictionary<string, IReadOnlyDictionary<string, double>> ByProcess(
-        Dictionary<string, Memory[]> memory) =>
+        Dictionary<string, Memory[]> memory, IReadOnlyDictionary<string, double> cores) =>
         memory.OrderByDescending(pair => pair.Value.Sum(read => read.Proportional)).ToDictionary(
             pair => pair.Key,
             pair => (IReadOnlyDictionary<string, double>)new Dictionary<string, double>
@@ -63,6 +77,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
                 ["residentMiB"] = Math.Round(pair.Value.Sum(read => read.Resident)),
                 ["proportionalMiB"] = Math.Round(pair.Value.Sum(read => read.Proportional)),
                 ["privateMiB"] = Math.Round(pair.Value.Sum(read => read.Private)),
+                ["idlePercentOfCore"] = Math.Round(100 * cores.GetValueOrDefault(pair.Key), 1),
             });
 
     private async Task<double> RestartAsync(Action<string> report, CancellationToken cancellation)
@@ -71,7 +86,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
         await system.DownAsync(purge: false, _ => { }, cancellation);
         report("everything is stopped");
         var watch = Stopwatch.StartNew();
-        await system.UpAsync(new UpOptions(), _ => { }, cancellation);
+        await system.UpAsync(new UpOptions { Built = true }, _ => { }, cancellation);
         var seconds = watch.Elapsed.TotalSeconds;
         report($"ready after {seconds.ToString("0.0", CultureInfo.InvariantCulture)} s; "
             + $"settling for {_settle.TotalSeconds:0} s");

@@ -18,6 +18,14 @@ internal sealed class GrowthBench
     private const int MostCustomers = 2_000;
     private const int CustomersMeasured = 50;
     private const double EventsOfCustomer = 90;
+    private const string Customers = "select customer_id from profiling.profiles order by md5(customer_id) limit 500";
+
+    // About a thousand places, evenly spread over the log, in no order.
+    private const string Cursors = """
+        select transaction_id::text || '-' || position from ingestion.events
+        where position % (select max(position) / 1000 + 1 from ingestion.events) = 0
+        order by md5(position::text)
+        """;
 
     private readonly TrialSystem _trial;
     private readonly IngestionTarget _target;
@@ -81,33 +89,32 @@ internal sealed class GrowthBench
         var jobs = await JobTimes.ReadAsync(_trial.Client, cancellation);
         var bare = await BareEndpoint.MeasureAsync(_target.Address, perSecond: 0, Lanes, cancellation);
         var shop = await _shop.RunAsync(CustomersMeasured, _ => { }, cancellation);
-        var idle = await _meter.IdleAsync(cancellation);
+        var cursors = await ListAsync(Cursors, cancellation);
+        var idle = (await new CpuMeter(_trial.Instance).IdleAsync(cancellation)).Values.Sum();
+        var customers = await ListAsync(Customers, cancellation);
         using var http = _trial.Client.Connect();
-        var customers = await KnownCustomersAsync(cancellation);
 
-        Task<double> Read(string service, Func<string, string> path, double perSecond) => _meter.CostOfAsync(
+        string Customer(long number) => customers[number % customers.Length];
+        Task<double> Read(string service, Func<long, string> path, double perSecond) => _meter.CostOfAsync(
             idle,
             perSecond,
-            (number, stopped) => http.GetAsync(
-                _trial.Client.Address(service, path(customers[(int)(number % customers.Length)])), stopped),
+            (number, stopped) => http.GetAsync(_trial.Client.Address(service, path(number)), stopped),
             cancellation);
 
         var asked = new Dictionary<string, double>
         {
             ["event"] = shop.Metrics["cpuMicrosecondsPerEvent"],
-            ["features"] = await Read("feature-store", customer => $"/v1/features/customer/{customer}", 500),
-            ["profile"] = await Read("profiling", customer => $"/v1/customers/{customer}/profile", 500),
+            ["features"] = await Read("feature-store", n => $"/v1/features/customer/{Customer(n)}", 500),
+            ["profile"] = await Read("profiling", n => $"/v1/customers/{Customer(n)}/profile", 500),
             ["recommendations"] = await Read(
-                "recommendation", customer => $"/v1/recommendations?customerId={customer}", 500),
+                "recommendation", n => $"/v1/recommendations?customerId={Customer(n)}", 500),
             ["decision"] = await _meter.CostOfAsync(
                 idle,
                 perSecond: 100,
                 (number, stopped) => http.PostAsJsonAsync(
-                    _trial.Client.Address("fraud", "/v1/assess"),
-                    PaymentOf(customers[(int)(number % customers.Length)]),
-                    stopped),
+                    _trial.Client.Address("fraud", "/v1/assess"), PaymentOf(Customer(number)), stopped),
                 cancellation),
-            ["logPage"] = await Read("ingestion", _ => "/v1/log?limit=100", 100),
+            ["logPage"] = await Read("ingestion", n => $"/v1/log?limit=100&after={cursors[n % cursors.Length]}", 100),
         };
         return new GrowthCosts(
             shop.Metrics["events"],
@@ -124,18 +131,19 @@ internal sealed class GrowthBench
         currency = "GBP",
     };
 
-    private async Task<string[]> KnownCustomersAsync(CancellationToken cancellation)
+    private async Task<string[]> ListAsync(string sql, CancellationToken cancellation)
     {
         await using var connection = await _trial.OpenDatabaseAsync(cancellation);
         await using var command = connection.CreateCommand();
-        command.CommandText = "select customer_id from profiling.profiles order by md5(customer_id) limit 500";
+        command.CommandText = sql;
+        command.CommandTimeout = 0;
         await using var rows = await command.ExecuteReaderAsync(cancellation);
-        var customers = new List<string>();
+        var values = new List<string>();
         while (await rows.ReadAsync(cancellation))
         {
-            customers.Add(Uri.EscapeDataString(rows.GetString(0)));
+            values.Add(Uri.EscapeDataString(rows.GetString(0)));
         }
 
-        return [.. customers];
+        return [.. values];
     }
 }

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Ecom.Lab.Bench;
 
 /// <summary>What everything cost with one length of history.</summary>
@@ -13,7 +11,7 @@ internal sealed record GrowthCosts(
     IReadOnlyDictionary<string, double> Microseconds,
     IReadOnlyDictionary<string, double> JobMilliseconds)
 {
-    private const double MostGrowth = 1.2;
+    private static readonly BenchTarget _growth = new(1.2, 1.05, AtLeast: false);
 
     // A job that finds nothing to do takes some milliseconds, more or less.
     private const double NoticedMilliseconds = 20;
@@ -27,9 +25,10 @@ internal sealed record GrowthCosts(
     {
         var growth = Microseconds.ToDictionary(
             cost => cost.Key, cost => cost.Value / Math.Max(1, before.Microseconds[cost.Key]));
-        var slower = JobMilliseconds.ToDictionary(
-            job => $"the job {job.Key}",
-            job => job.Value / Math.Max(NoticedMilliseconds, before.JobMilliseconds.GetValueOrDefault(job.Key)));
+        var rows = growth.Select(cost => KeyValuePair.Create($"{cost.Key}Growth", cost.Value))
+            .Concat(jobs.Select(job => KeyValuePair.Create(
+                $"{job} growth", MillisecondsOf(job) / before.MillisecondsOf(job))))
+            .ToDictionary(row => row.Key, row => Math.Round(row.Value, 2));
         return new BenchResult
         {
             Bench = "growth",
@@ -37,16 +36,15 @@ internal sealed record GrowthCosts(
                 .Select(cost => KeyValuePair.Create($"{cost.Key}CpuMicroseconds", Math.Round(cost.Value)))
                 .Concat(jobs.Select(job => KeyValuePair.Create(
                     $"{job} ms", Math.Round(JobMilliseconds.GetValueOrDefault(job)))))
+                .Concat(rows)
                 .Prepend(KeyValuePair.Create("events", Math.Round(history)))
                 .ToDictionary(),
             Yardstick = new Dictionary<string, double> { ["requestsPerSecond"] = Math.Round(BarePerSecond) },
             Ratio = Math.Round(growth.Values.Max(), 2),
-            Notes =
-            [
-                "ratio: the largest growth of what is asked since the short history.",
-                .. growth.Concat(slower).Where(one => one.Value > MostGrowth).Select(one => string.Create(
-                    CultureInfo.InvariantCulture, $"{one.Key} costs {one.Value:N2} times as much.")),
-            ],
+            Targets = rows.ToDictionary(row => row.Key, _ => _growth),
+            Notes = ["ratio: the largest growth of what is asked since the short history."],
         };
     }
+
+    private double MillisecondsOf(string job) => Math.Max(NoticedMilliseconds, JobMilliseconds.GetValueOrDefault(job));
 }

@@ -72,6 +72,7 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
             {
                 ["batchSize"] = options.BatchSize,
                 ["eventsPerSecond"] = Math.Round(rate),
+                ["ofBare"] = Math.Round(rate / bareRate, 3),
                 ["acceptedPerSecond"] = Math.Round(accepted / load.Seconds),
                 ["featuresPerSecond"] = Math.Round(accepted / outcome.FeaturesSeconds),
                 ["accepted"] = accepted,
@@ -92,7 +93,7 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
                 }),
             Targets = new Dictionary<string, BenchTarget>
             {
-                ["eventsPerSecond"] = new(5_000, 15_000, AtLeast: true),
+                ["ofBare"] = new(0.5, 0.75, AtLeast: true),
                 ["unaccounted"] = new(0, 0, AtLeast: false),
             },
             Notes = load.FellBehind is { } behind ? [behind] : [],

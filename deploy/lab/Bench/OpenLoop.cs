@@ -83,6 +83,8 @@ internal sealed record LoadRun
     /// <summary>From the first intended time to the last answer.</summary>
     public required double Seconds { get; init; }
 
+    public double PerSecond => Sent / Seconds;
+
     /// <summary>From intended time to answer; for what was never sent, at least its wait.</summary>
     public required Latencies LatenciesMs { get; init; }
 

@@ -11,7 +11,7 @@ namespace Ecom.Lab.Bench;
 
 /// <summary>
 /// How soon every answer is whole after the system was stopped and started, and after its Redis was killed under load;
-/// then whether the services still agree with the event log.
+/// then whether the services still agree with the event log, and bit for bit with a full rebuild.
 /// </summary>
 internal sealed class RestartBench(
     SystemClient client, IngestionTarget target, InstanceDirectory instance, TimeProvider clock)
@@ -57,10 +57,31 @@ internal sealed class RestartBench(
 
         report("comparing answers with the event log");
         var verified = await new Verification(instance, clock).RunAsync(Sample, _ => { }, cancellation);
-        return ResultOf(bare, all, verified);
+        return ResultOf(bare, all, verified, await RebuildAsync(report, cancellation));
     }
 
-    private static BenchResult ResultOf(LoadRun bare, List<Round> all, VerificationResult verified) => new()
+    private async Task<Bits> RebuildAsync(Action<string> report, CancellationToken cancellation)
+    {
+        var bits = new Bits(0, 0);
+        foreach (var service in Rebuild.Comparable)
+        {
+            await new ServiceGenerations(client, service).AwaitRestAsync(report, cancellation);
+            report($"comparing {service} with a full rebuild");
+            var rebuilt = await new Rebuild(client, report).RunAsync(
+                service, Rebuild.DefaultVerified, fromLog: false, cancellation);
+            if (rebuilt is not { Compared: { } compared, Differing: { } differing })
+            {
+                throw new SetupException($"{service} lost its state again before it was compared. See ./ecom logs.");
+            }
+
+            report($"{service}: {differing:N0} of {compared:N0} entities differ");
+            bits = new Bits(bits.Compared + compared, bits.Differing + differing);
+        }
+
+        return bits;
+    }
+
+    private static BenchResult ResultOf(LoadRun bare, List<Round> all, VerificationResult verified, Bits bits) => new()
     {
         Bench = "restart",
         Metrics = new Dictionary<string, double>
@@ -71,6 +92,8 @@ internal sealed class RestartBench(
             ["redisWholeSeconds"] = Median(all, round => round.RedisWhole),
             ["compared"] = verified.Compared,
             ["off"] = verified.Differences.Count,
+            ["comparedWithRebuild"] = bits.Compared,
+            ["differing"] = bits.Differing,
         },
         Yardstick = new Dictionary<string, double>
         {
@@ -79,9 +102,11 @@ internal sealed class RestartBench(
         Ratio = 0,
         Targets = new Dictionary<string, BenchTarget>
         {
+            ["readySeconds"] = FootprintBench.Ready,
             ["wholeSeconds"] = new(5, 2, AtLeast: false),
             ["redisWholeSeconds"] = new(5, 2, AtLeast: false),
             ["off"] = new(0, 0, AtLeast: false),
+            ["differing"] = new(0, 0, AtLeast: false),
         },
         Notes =
         [
@@ -122,6 +147,8 @@ internal sealed class RestartBench(
         double[] sorted = [.. rounds.Select(of).Order()];
         return Math.Round((sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2, 1);
     }
+
+    private sealed record Bits(int Compared, int Differing);
 
     private sealed record Round(double Ready, double Whole, double RedisWhole)
     {

@@ -13,6 +13,7 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
 {
     private const int Lanes = 32;
     private const int Questions = 5_000;
+    private const int FirstAnswers = 1_000;
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(6);
 
     /// <param name="perSecond">Rate of the open loop.</param>
@@ -29,13 +30,14 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
         await rules.StartAsync(shop, TimeProvider.System, cancellation);
         var address = client.Address("recommendation");
         var requests = Requests(address, shop, target.Key);
-        using var service = await Lane.OpenAsync(address, Lanes, requests, cancellation);
+        using var service = await HttpLanes.OpenAsync(address, Lanes, requests, cancellation);
+        var first = await FirstAnswersAsync(service, cancellation);
         report($"warming up: {requests.Length:N0} different questions");
         await service.RunAsync(0, _warmUp, cancellation);
         var bytes = service.MeanBytes;
 
         using var yardstick = await BareRedisEndpoint.StartAsync(ConfigurationOfRedis(), bytes, cancellation);
-        using var bare = await Lane.OpenAsync(
+        using var bare = await HttpLanes.OpenAsync(
             yardstick.Address,
             Lanes,
             [HttpLane.Request(yardstick.Address, BareRedisEndpoint.Path, key: null)],
@@ -53,44 +55,54 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
         var open = await service.RunAsync(perSecond, duration, cancellation);
         report("the bare endpoint at the same rate");
         var openBare = await bare.RunAsync(perSecond, duration / 2, cancellation);
-        return Result(bytes, asked, plain, open, openBare);
+        return Result(bytes, asked, plain, first, open, openBare);
+    }
+
+    // A thousand in a second. The generator's own code is warmed on another service, so that it is not what is slow.
+    private async Task<LoadRun> FirstAnswersAsync(HttpLanes service, CancellationToken cancellation)
+    {
+        var (other, second) = (client.Address("ingestion"), TimeSpan.FromSeconds(1));
+        using var bare = await HttpLanes.OpenAsync(
+            other, Lanes, [HttpLane.Request(other, "/health/live", key: null)], cancellation);
+        await bare.RunAsync(FirstAnswers, second, cancellation);
+        return await service.RunAsync(FirstAnswers, second, cancellation);
     }
 
     private static BenchResult Result(
-        int bytes, IReadOnlyList<LoadRun> asked, IReadOnlyList<LoadRun> plain, LoadRun open, LoadRun openBare)
+        int bytes, List<LoadRun> asked, List<LoadRun> plain, LoadRun first, LoadRun open, LoadRun openBare)
     {
         // Turn by turn, since a machine's speed drifts; the median, since something always disturbs one of them.
-        var ratios = asked.Zip(plain, (ours, its) => PerSecond(ours) / PerSecond(its)).Order().ToArray();
+        var ratios = asked.Zip(plain, (ours, its) => ours.PerSecond / its.PerSecond).Order().ToArray();
         return new BenchResult
         {
             Bench = "serve",
             Metrics = new Dictionary<string, double>
             {
-                ["requestsPerSecond"] = Math.Round(asked.Average(PerSecond)),
+                ["requestsPerSecond"] = Math.Round(asked.Average(run => run.PerSecond)),
                 ["ofBare"] = Math.Round(ratios[ratios.Length / 2], 3),
                 ["closedP99Ms"] = asked.Max(run => run.LatenciesMs.At(0.99)),
                 ["p50Ms"] = open.LatenciesMs.At(0.50),
                 ["p99Ms"] = open.LatenciesMs.At(0.99),
+                ["firstThousandP99Ms"] = first.LatenciesMs.At(0.99),
                 ["maxMs"] = open.LatenciesMs.Max,
                 ["answerBytes"] = bytes,
             },
             Yardstick = new Dictionary<string, double>
             {
-                ["requestsPerSecond"] = Math.Round(plain.Average(PerSecond)),
+                ["requestsPerSecond"] = Math.Round(plain.Average(run => run.PerSecond)),
                 ["p50Ms"] = openBare.LatenciesMs.At(0.50),
                 ["p99Ms"] = openBare.LatenciesMs.At(0.99),
             },
             Ratio = Math.Round(ratios[ratios.Length / 2], 3),
             Targets = new Dictionary<string, BenchTarget>
             {
-                ["ofBare"] = new(0.4, 0.7, AtLeast: true),
+                ["ofBare"] = new(0.5, 0.7, AtLeast: true),
                 ["p99Ms"] = new(8, 3, AtLeast: false),
+                ["firstThousandP99Ms"] = new(8, 3, AtLeast: false),
             },
             Notes = [.. new[] { open.FellBehind }.OfType<string>()],
         };
     }
-
-    private static double PerSecond(LoadRun run) => run.Sent / run.Seconds;
 
     // What a shop asks: mostly front pages, then product pages and carts, each for a customer that it knows.
     private static byte[][] Requests(Uri address, ImportedShop shop, string key) =>
@@ -112,37 +124,4 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
     private string ConfigurationOfRedis() =>
         GivenAddresses.FromEnvironment(Environment.GetEnvironmentVariable).Redis
             ?? new RedisServer(instance, durable: true).Configuration;
-
-    /// <summary>Connections to one address that ask the same questions in turn.</summary>
-    private sealed class Lane(HttpLane[] connections, byte[][] requests) : IDisposable
-    {
-        private long _bytes;
-        private long _answers;
-
-        public int MeanBytes => (int)(Interlocked.Read(ref _bytes) / Math.Max(1, Interlocked.Read(ref _answers)));
-
-        public static async Task<Lane> OpenAsync(
-            Uri address, int lanes, byte[][] requests, CancellationToken cancellation)
-        {
-            var connections = new HttpLane[lanes];
-            for (var lane = 0; lane < lanes; lane++)
-            {
-                connections[lane] = await HttpLane.ConnectAsync(address, cancellation);
-            }
-
-            return new Lane(connections, requests);
-        }
-
-        public Task<LoadRun> RunAsync(double perSecond, TimeSpan duration, CancellationToken cancellation) =>
-            new OpenLoop(connections.Length).RunAsync(perSecond, duration, AskAsync, cancellation);
-
-        public void Dispose() => Array.ForEach(connections, connection => connection.Dispose());
-
-        private async Task AskAsync(int lane, long number, CancellationToken cancellation)
-        {
-            var read = await connections[lane].AskAsync(requests[number % requests.Length], cancellation);
-            Interlocked.Add(ref _bytes, read);
-            Interlocked.Increment(ref _answers);
-        }
-    }
 }

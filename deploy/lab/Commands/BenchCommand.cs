@@ -3,19 +3,21 @@ using Ecom.Cli.Commands;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 using Ecom.Lab.Bench;
 using Ecom.Lab.Bench.Fraud;
+using static Ecom.Lab.Commands.BenchOptions;
 
 namespace Ecom.Lab.Commands;
 
 /// <summary><c>./ecom bench</c></summary>
 /// <remarks>
-/// Returns 1 when an event is unaccounted for, lost or counted twice, an answer is wrong, or a read failed; never for a
-/// figure below its bar.
+/// Returns 1 when an event is unaccounted for, lost or counted twice, an answer is wrong, a read failed, or recovered
+/// state differs from a rebuild; never for a figure below its bar.
 /// </remarks>
 internal static class BenchCommand
 {
-    private static readonly string[] _faults = ["unaccounted", "errors", "lost", "doubled", "off"];
+    private static readonly string[] _faults = ["unaccounted", "errors", "lost", "doubled", "off", "differing"];
 
     public static Command Create() => new("bench", "Measures the running system.")
     {
@@ -29,6 +31,7 @@ internal static class BenchCommand
         BareEndpoint(),
         Footprint(),
         Restart(),
+        FullRebuild(),
         Growth(),
         Fraud(),
         FaultsCommand.Create(),
@@ -271,7 +274,7 @@ internal static class BenchCommand
     {
         var cold = new Option<bool>("--cold") { Description = "Stops everything first and times the start." };
         var json = Json();
-        var command = new Command("footprint", "Memory of the services as they are now.") { cold, json };
+        var command = new Command("footprint", "Memory and processor use at rest.") { cold, json };
         command.SetAction((parsed, cancellation) => RunAsync(
             [
                 context => new FootprintBench(context.Instance).RunAsync(
@@ -295,6 +298,29 @@ internal static class BenchCommand
             [
                 context => new RestartBench(context.Client, context.Target, context.Instance, TimeProvider.System)
                     .RunAsync(parsed.GetValue(rounds), context.Report, cancellation),
+            ],
+            parsed.GetValue(json),
+            cancellation));
+        return command;
+    }
+
+    private static Command FullRebuild()
+    {
+        var service = new Option<string?>("--service") { Description = "Only this one. Default both." };
+        service.AcceptOnlyFromAmong(Rebuild.Comparable);
+        var seconds = Whole("--seconds", "How long reads, and writes, are measured.", 10, least: 1, most: 600);
+        var json = Json();
+        var command = new Command("rebuild", "Speed of a full rebuild, and what reads and writes keep during one.")
+        {
+            service, seconds, json,
+        };
+        command.SetAction((parsed, cancellation) => RunAsync(
+            [
+                context => new RebuildBench(context.Client, context.Target, context.Instance).RunAsync(
+                    parsed.GetValue(service) is { } one ? [one] : Rebuild.Comparable,
+                    TimeSpan.FromSeconds(parsed.GetValue(seconds)),
+                    context.Report,
+                    cancellation),
             ],
             parsed.GetValue(json),
             cancellation));
@@ -353,28 +379,6 @@ internal static class BenchCommand
         }
 
         return results.All(result => _faults.All(fault => result.Metrics.GetValueOrDefault(fault) == 0)) ? 0 : 1;
-    }
-
-    private static Option<string?> Json() => new("--json")
-    {
-        Description = "File for the result as JSON; an array if there are several.",
-    };
-
-    private static Option<int> Whole(string name, string description, int value, int least, int most)
-    {
-        var option = new Option<int>(name)
-        {
-            Description = $"{description} Default {value}.",
-            DefaultValueFactory = _ => value,
-        };
-        option.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is var given && (given < least || given > most))
-            {
-                result.AddError($"{name} must be {least} to {most}.");
-            }
-        });
-        return option;
     }
 
     private sealed record Context(

@@ -24,7 +24,6 @@ internal sealed class FraudBench(SystemClient client, InstanceDirectory instance
     private const int Verified = 2_000;
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan _cache = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan _idle = TimeSpan.FromSeconds(5);
 
     private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
     private readonly GivenAddresses _given = GivenAddresses.FromEnvironment(Environment.GetEnvironmentVariable);
@@ -130,15 +129,9 @@ internal sealed class FraudBench(SystemClient client, InstanceDirectory instance
     // A restart of Redis before the run is a loss that two services are making good.
     private async Task AwaitRebuildsAsync(Action<string> report, CancellationToken cancellation)
     {
-        foreach (var service in new[] { Service, "feature-store" })
+        foreach (var service in Rebuild.Comparable)
         {
-            while ((await client.GetAsync(service, "/v1/generations", cancellation))!.AsArray()
-                .Any(one => one!["state"]!.GetValue<string>() == "building"
-                    || (one["state"]!.GetValue<string>() == "active" && one["isLost"]!.GetValue<bool>())))
-            {
-                report($"{service} is making its state again");
-                await Task.Delay(_idle, cancellation);
-            }
+            await new ServiceGenerations(client, service).AwaitRestAsync(report, cancellation);
         }
     }
 

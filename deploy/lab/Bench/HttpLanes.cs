@@ -1,0 +1,34 @@
+namespace Ecom.Lab.Bench;
+
+/// <summary>Connections to one address that ask the same questions in turn.</summary>
+internal sealed class HttpLanes(HttpLane[] connections, byte[][] requests) : IDisposable
+{
+    private long _bytes;
+    private long _answers;
+
+    public int MeanBytes => (int)(Interlocked.Read(ref _bytes) / Math.Max(1, Interlocked.Read(ref _answers)));
+
+    public static async Task<HttpLanes> OpenAsync(
+        Uri address, int lanes, byte[][] requests, CancellationToken cancellation)
+    {
+        var connections = new HttpLane[lanes];
+        for (var lane = 0; lane < lanes; lane++)
+        {
+            connections[lane] = await HttpLane.ConnectAsync(address, cancellation);
+        }
+
+        return new HttpLanes(connections, requests);
+    }
+
+    public Task<LoadRun> RunAsync(double perSecond, TimeSpan duration, CancellationToken cancellation) =>
+        new OpenLoop(connections.Length).RunAsync(perSecond, duration, AskAsync, cancellation);
+
+    public void Dispose() => Array.ForEach(connections, connection => connection.Dispose());
+
+    private async Task AskAsync(int lane, long number, CancellationToken cancellation)
+    {
+        var read = await connections[lane].AskAsync(requests[number % requests.Length], cancellation);
+        Interlocked.Add(ref _bytes, read);
+        Interlocked.Increment(ref _answers);
+    }
+}

@@ -1,0 +1,92 @@
+using System.Diagnostics;
+using System.Security.Cryptography;
+using Ecom.Cli.Demo;
+using Ecom.Cli.Import;
+using Ecom.Cli.Infrastructure;
+using Ecom.Lab.Bench.Fraud;
+
+namespace Ecom.Lab.Bench;
+
+/// <summary>
+/// As many reads or writes as feature-store or fraud takes (closed loop). A write of fraud is a decision; one of
+/// feature-store is a view, and counts when it has become a feature.
+/// </summary>
+internal sealed class LiveLoad(SystemClient client, IngestionTarget target, string service, string key)
+{
+    private const int Lanes = 32;
+    private const int BatchSize = 100;
+    private const int CustomersRead = 500;
+    private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan _patience = TimeSpan.FromMinutes(2);
+
+    private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
+    private readonly long[] _batchesSent = new long[Lanes];
+    private char _part = 'a';
+
+    private bool IsFraud => service == "fraud";
+
+    /// <summary>Reads a second, of all features of customers that the first writes made.</summary>
+    public async Task<double> ReadAsync(TimeSpan duration, CancellationToken cancellation)
+    {
+        var address = client.Address(service);
+        byte[][] requests =
+        [
+            .. Customers().Select(id => HttpLane.Request(
+                address, $"/v1/features/customer/{Uri.EscapeDataString(id)}", key)),
+        ];
+        using var lanes = await HttpLanes.OpenAsync(address, Lanes, requests, cancellation);
+        return (await lanes.RunAsync(0, duration, cancellation)).PerSecond;
+    }
+
+    /// <summary>Writes a second.</summary>
+    public async Task<double> WriteAsync(TimeSpan duration, CancellationToken cancellation)
+    {
+        if (IsFraud)
+        {
+            using var requests = await AssessRequests.OpenAsync(client.Address(service), key, Lanes, cancellation);
+            return (await requests.RunAsync(Payments(), _part++, 0, duration, cancellation)).PerSecond;
+        }
+
+        using var sender = new EventSender(target);
+        ViewBatch[] batches =
+            [.. Enumerable.Range(0, Lanes).Select(lane => new ViewBatch(RunOf(lane), BatchSize, BatchSize))];
+        return BatchSize * (await new OpenLoop(Lanes).RunAsync(0, duration, SendAsync, cancellation)).PerSecond;
+
+        async Task SendAsync(int lane, long number, CancellationToken stopped)
+        {
+            var views = batches[lane].Fill(_batchesSent[lane]++, TimeProvider.System.GetUtcNow());
+            await sender.SendAsync("v1/batch", views, BatchSize, stopped);
+            await AwaitViewsAsync(ViewBatch.CustomerId(RunOf(lane), BatchSize - 1), _batchesSent[lane], stopped);
+        }
+    }
+
+    // Each lane has customers of its own, and each of its batches one view of each.
+    private string RunOf(int lane) => $"{_run}{lane:D2}";
+
+    private PaymentStream Payments() => new(_run, seed: 1);
+
+    private IEnumerable<string> Customers()
+    {
+        var (payments, now) = (Payments(), TimeProvider.System.GetUtcNow());
+        return Enumerable.Range(0, CustomersRead)
+            .Select(number => IsFraud
+                ? payments.Next('a', number, now).CustomerId
+                : ViewBatch.CustomerId(RunOf(number % Lanes), number / Lanes))
+            .OfType<string>();
+    }
+
+    private async Task AwaitViewsAsync(string customer, long views, CancellationToken cancellation)
+    {
+        for (var watch = Stopwatch.StartNew(); watch.Elapsed < _patience;)
+        {
+            await Task.Delay(_poll, cancellation);
+            var answer = await Wholeness.ReadFeaturesAsync(client, customer, cancellation);
+            if (answer?["features"]?[0]?["value"]?.GetValue<double>() >= views)
+            {
+                return;
+            }
+        }
+
+        throw new SetupException($"A view of {customer} has not become a feature. See ./ecom status.");
+    }
+}

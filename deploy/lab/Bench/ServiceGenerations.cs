@@ -1,0 +1,40 @@
+using System.Text.Json.Nodes;
+using Ecom.Cli.Demo;
+
+namespace Ecom.Lab.Bench;
+
+/// <summary>The generations of what feature-store or fraud keeps in Redis, as a benchmark watches them.</summary>
+internal sealed class ServiceGenerations(SystemClient client, string service)
+{
+    private const string Path = "/v1/generations";
+    private const int PollsForEachReport = 10;
+    private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Begins a full rebuild.</summary>
+    public Task BeginAsync(CancellationToken cancellation) => client.PostAsync(service, Path, null, cancellation);
+
+    /// <summary>The one with the highest number.</summary>
+    public async Task<JsonNode> NewestAsync(CancellationToken cancellation) =>
+        (await client.GetAsync(service, Path, cancellation)).Rows()[0];
+
+    /// <summary>Waits until nothing is lost, being built or being deleted.</summary>
+    public async Task AwaitRestAsync(Action<string> report, CancellationToken cancellation)
+    {
+        for (var poll = 1; (await client.GetAsync(service, Path, cancellation)).Rows().Any(IsBusy); poll++)
+        {
+            if (poll % PollsForEachReport == 0)
+            {
+                report($"{service} is making its state again");
+            }
+
+            await Task.Delay(_poll, cancellation);
+        }
+    }
+
+    private static bool IsBusy(JsonNode generation) => (string?)generation["state"] switch
+    {
+        "building" or "retired" => true,
+        "active" => generation["isLost"]!.GetValue<bool>(),
+        _ => false,
+    };
+}
