@@ -42,6 +42,8 @@ public sealed class RebuildPace(TimeProvider clock)
         Func<bool> isUrgent,
         CancellationToken cancellation)
     {
+        // What came before the rebuild is no reason to pause.
+        _hasLiveWork = false;
         var (done, began) = (0L, clock.GetTimestamp());
         var underWay = new Queue<(T Group, Task<long> Records)>();
         await foreach (var next in groups.WithCancellation(cancellation))

@@ -28,6 +28,9 @@ public sealed class RebuildTests
     {
         var clock = new PauseClock();
         var pace = new RebuildPace(clock);
+
+        // Long before: it must not count.
+        pace.NoteLiveWork();
         var (read, noted, most) = (0, 0L, 0L);
         var groups = live.ToAsyncEnumerable().Select(work =>
         {
