@@ -12,9 +12,10 @@ internal sealed class CpuMeter(InstanceDirectory instance)
 
     // After many events, lists, profiles and forecasts are made for some time.
     private const double QuietCores = 0.4;
-    private const int MostLooks = 12;
-    private static readonly TimeSpan _look = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan _rest = TimeSpan.FromSeconds(10);
+    private const int MostLooks = 6;
+
+    // Within two of them a service that fell idle has given its memory back.
+    private static readonly TimeSpan _look = TimeSpan.FromSeconds(10);
 
     private Dictionary<string, double> _before = [];
 
@@ -29,7 +30,7 @@ internal sealed class CpuMeter(InstanceDirectory instance)
             }
         }
 
-        return await CoresAsync(_rest, cancellation);
+        return await CoresAsync(_look, cancellation);
     }
 
     /// <summary>Everything from here on counts.</summary>
