@@ -91,7 +91,9 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
                 return;
             }
 
-            await Task.Delay(_poll, cancellation);
+            // At a fixed pace, the reads of probes that wait would be the larger load, and make them wait longer.
+            var tenth = watch.Elapsed / 10;
+            await Task.Delay(tenth > _poll ? tenth : _poll, cancellation);
         }
 
         Interlocked.Increment(ref _missing);
