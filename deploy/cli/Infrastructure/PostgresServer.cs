@@ -143,13 +143,17 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         }
     }
 
+    // A twelfth of the machine: the indexes that events are added to outgrow 256 MB within a million events.
+    private long BufferMegabytes =>
+        Math.Clamp(durable ? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 12 / 1_048_576 : 0, 256, 2_048);
+
     private string Settings() => $"""
         listen_addresses = '127.0.0.1'
         port = {instance.Ports.Known(Name)}
         unix_socket_directories = ''
         password_encryption = 'scram-sha-256'
         max_connections = {(durable ? 120 : 400)}
-        shared_buffers = '256MB'
+        shared_buffers = '{BufferMegabytes}MB'
         work_mem = '16MB'
         maintenance_work_mem = '128MB'
         max_wal_size = '2GB'

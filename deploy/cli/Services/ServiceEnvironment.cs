@@ -18,9 +18,9 @@ internal sealed class ServiceEnvironment(
 
     private const string Collector = "OTEL_EXPORTER_OTLP_ENDPOINT";
 
-    // 16 MB, in hexadecimal. By default .NET goes by the processor's cache, which many virtual machines do not tell:
+    // 64 MB, in hexadecimal. By default .NET goes by the processor's cache, which many virtual machines do not tell:
     // then it collects every 2 MB, which took a quarter of the services' processor time.
-    private const string NewObjects = "1000000";
+    private const string NewObjects = "4000000";
 
     public static Uri AddressOf(InstanceDirectory instance, ServiceDefinition service) =>
         new($"http://127.0.0.1:{instance.Ports.Known(service.Name)}");

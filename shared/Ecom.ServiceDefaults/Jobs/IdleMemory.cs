@@ -13,7 +13,7 @@ namespace Ecom.ServiceDefaults.Jobs;
 internal sealed class IdleMemory : BackgroundService
 {
     private const long QuietBytes = 8 * 1024 * 1024;
-    private const long MuchBytes = 64 * 1024 * 1024;
+    private const long MuchBytes = 32 * 1024 * 1024;
     private static readonly TimeSpan _interval = TimeSpan.FromSeconds(10);
 
     private long _allocated;

@@ -24,6 +24,6 @@ public sealed class IdleMemoryTests
 
         var collections = Enumerable.Range(0, 360).Count(interval => memory.IsDue(interval * MiB));
 
-        Assert.Equal(5, collections);
+        Assert.Equal(11, collections);
     }
 }
