@@ -12,9 +12,6 @@ public sealed record ShopOptions
     /// <summary>Customers, at least 10; anonymous visitors and fraudsters come on top. Default 800.</summary>
     public int Customers { get; init; } = 800;
 
-    /// <summary>What the ids of customers start with. Shops with different ones share nobody. Default "c".</summary>
-    public string CustomerPrefix { get; init; } = "c";
-
     /// <summary>Days of history before the end, at least 14. Default 180.</summary>
     public int Days { get; init; } = 180;
 

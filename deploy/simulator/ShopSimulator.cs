@@ -18,8 +18,9 @@ public static class ShopSimulator
     /// <summary>A whole history.</summary>
     /// <param name="options">Size and seed; out of range: <see cref="ArgumentOutOfRangeException"/>.</param>
     /// <param name="end">The history's last instant: no event is later.</param>
+    /// <param name="customerPrefix">What customers' ids start with. Shops with different ones share nobody.</param>
     /// <returns>About 60,000 events with the default options.</returns>
-    public static ShopHistory Generate(ShopOptions options, DateTimeOffset end)
+    public static ShopHistory Generate(ShopOptions options, DateTimeOffset end, string customerPrefix = "c")
     {
         options.Check();
         var start = end.AddDays(-options.Days);
@@ -32,7 +33,7 @@ public static class ShopSimulator
         var customers = new List<Customer>();
         for (var i = 0; i < options.Customers; i++)
         {
-            customers.Add(world.People.Registered(i, options.CustomerPrefix));
+            customers.Add(world.People.Registered(i, customerPrefix));
         }
 
         // One stranger for two customers: looks, and never says who it is.

@@ -63,8 +63,7 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
         // Customers of its own: with those of earlier runs, each would soon have hundreds of devices and cards.
         var seed = RandomNumberGenerator.GetInt32(int.MaxValue);
         return ShopSimulator.Generate(
-            new ShopOptions { Seed = seed, Customers = customers, CustomerPrefix = $"c{seed:x}" },
-            TimeProvider.System.GetUtcNow());
+            new ShopOptions { Seed = seed, Customers = customers }, TimeProvider.System.GetUtcNow(), $"c{seed:x}");
     }
 
     private static Dictionary<string, IReadOnlyDictionary<string, double>> ByProcess(
