@@ -11,7 +11,8 @@ namespace Ecom.Lab.Bench;
 /// As many reads or writes as feature-store or fraud takes (closed loop). A write of fraud is a decision; one of
 /// feature-store is a view, and counts when it has become a feature.
 /// </summary>
-internal sealed class LiveLoad(SystemClient client, IngestionTarget target, string service, string key)
+internal sealed class LiveLoad(
+    SystemClient client, IngestionTarget target, string service, string readKey, string assessKey)
 {
     private const int Lanes = 32;
     private const int BatchSize = 100;
@@ -32,7 +33,7 @@ internal sealed class LiveLoad(SystemClient client, IngestionTarget target, stri
         byte[][] requests =
         [
             .. Customers().Select(id => HttpLane.Request(
-                address, $"/v1/features/customer/{Uri.EscapeDataString(id)}", key)),
+                address, $"/v1/features/customer/{Uri.EscapeDataString(id)}", readKey)),
         ];
         using var lanes = await HttpLanes.OpenAsync(address, Lanes, requests, cancellation);
         return (await lanes.RunAsync(0, duration, cancellation)).PerSecond;
@@ -43,7 +44,8 @@ internal sealed class LiveLoad(SystemClient client, IngestionTarget target, stri
     {
         if (IsFraud)
         {
-            using var requests = await AssessRequests.OpenAsync(client.Address(service), key, Lanes, cancellation);
+            using var requests = await AssessRequests.OpenAsync(
+                client.Address(service), assessKey, Lanes, cancellation);
             return (await requests.RunAsync(Payments(), _part++, 0, duration, cancellation)).PerSecond;
         }
 

@@ -75,8 +75,10 @@ internal sealed class RebuildBench(SystemClient client, IngestionTarget target, 
         string service, TimeSpan window, Action<string> report, CancellationToken cancellation)
     {
         var generations = new ServiceGenerations(client, service);
-        var key = instance.Load<Dictionary<string, string>>("secrets/keys.json")!["admin"];
-        var load = new LiveLoad(client, target, service, key);
+        var keys = instance.Load<Dictionary<string, string>>("secrets/keys.json")!;
+
+        // Reads are quicker than the admin's rate limit allows.
+        var load = new LiveLoad(client, target, service, readKey: keys["console"], assessKey: keys["admin"]);
         report($"{service}: warming up");
         await load.WriteAsync(window, cancellation);
         await new Backlog(client).DrainAsync(report, cancellation);
