@@ -93,6 +93,7 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
                 }),
             Targets = new Dictionary<string, BenchTarget>
             {
+                ["eventsPerSecond"] = new(5_000, 15_000, AtLeast: true),
                 ["ofBare"] = new(0.5, 0.75, AtLeast: true),
                 ["unaccounted"] = new(0, 0, AtLeast: false),
             },
