@@ -72,7 +72,7 @@ internal sealed record EventAnswer(
 
 /// <summary>A known field that could not be read.</summary>
 /// <param name="Path">JSON path inside the event.</param>
-/// <param name="Reason">Why it was left out; docs/cleaning.md explains each.</param>
+/// <param name="Reason">Why it was left out; docs/cleaning.md has the rules.</param>
 /// <param name="Detail">What helps to correct it; may be null.</param>
 internal sealed record IgnoredField(string Path, string Reason, string? Detail);
 
