@@ -77,9 +77,6 @@ internal sealed partial class HistoryRebuild(
         return (compared, differing.Count);
     }
 
-    protected override Task DropAsync(int generation, CancellationToken cancellation) =>
-        online.DropAsync(generation, cancellation);
-
     private Task<long?> PutInAsync(
         Generation generation,
         IAsyncEnumerable<RecordedMessage> recorded,

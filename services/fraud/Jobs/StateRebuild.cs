@@ -78,9 +78,6 @@ internal sealed class StateRebuild(
         return (compared, differing.Count);
     }
 
-    protected override Task DropAsync(int generation, CancellationToken cancellation) =>
-        online.DropAsync(generation, cancellation);
-
     private async Task<long?> FillPaymentsAsync(
         RedisFeatureStore store,
         Generation building,

@@ -115,16 +115,6 @@ public sealed class OnlineFeatures(
             page.Select(entity => InGeneration(generation).ReadStoredAsync(entity, cancellation)));
     }
 
-    /// <summary>Deletes every key of a generation that is no longer used.</summary>
-    public async Task DropAsync(int generation, CancellationToken cancellation)
-    {
-        var database = redis.GetDatabase();
-        await foreach (var page in KeysAsync(generation).Chunk(PageSize).WithCancellation(cancellation))
-        {
-            await Task.WhenAll(page.Select(key => database.KeyDeleteAsync(key)));
-        }
-    }
-
     private static bool SameFields(EntityState left, EntityState right, DateTimeOffset now)
     {
         left.AgeTo(now);

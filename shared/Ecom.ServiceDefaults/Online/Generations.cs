@@ -29,6 +29,9 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     /// <summary>The generation that is building, as it was read last; null if none is.</summary>
     public Generation? Building => _view?.Building;
 
+    /// <summary>Generations whose keys are still to be deleted, as they were read last.</summary>
+    public IReadOnlyList<Generation> Retired => _view?.Retired ?? [];
+
     private View Current => _view ?? throw new InvalidOperationException("Generations have not been read yet.");
 
     /// <summary>Reads which generations are active and building; every second on every replica.</summary>
@@ -44,7 +47,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             // A slow read must not bring back the generation that a later one saw retired.
             if (_view is null || _view.ReadAt <= began)
             {
-                _view = new View(began, active, written, building);
+                _view = new View(began, active, written, building, [.. known.Where(one => one.State == "retired")]);
             }
         }
     }
@@ -233,5 +236,6 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         return await database.ExecuteAsync(sql, parameters, cancellation);
     }
 
-    private sealed record View(long ReadAt, Generation Active, IReadOnlyList<int> Written, Generation? Building);
+    private sealed record View(
+        long ReadAt, Generation Active, IReadOnlyList<int> Written, Generation? Building, Generation[] Retired);
 }

@@ -23,6 +23,7 @@ public static class OnlineStateExtensions
         builder.Services.AddHostedService<CountedEventsWatch>();
         builder.Services.AddHostedService(
             services => ActivatorUtilities.CreateInstance<GenerationWatch>(services, definitions(services)));
+        builder.Services.AddHostedService<GenerationDropJob>();
         builder.Services.AddSingleton<Positions>();
         builder.Services.AddHostedService(services => services.GetRequiredService<Positions>());
         return builder;

@@ -6,8 +6,8 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Online;
 
 /// <summary>
-/// Completes a generation that Redis lost the end of, or replaces it: fills a building generation, makes it the active
-/// one and deletes the keys of the one before.
+/// Completes a generation that Redis lost the end of, or replaces it: fills a building generation and makes it the
+/// active one.
 /// </summary>
 /// <remarks>
 /// Live messages are written to both generations meanwhile. What is filled carries the message ids of the live ones, so
@@ -73,12 +73,14 @@ public abstract partial class RebuildJob(
             () => RebuildPace.IsUrgent(generations.Active, generations.Building),
             cancellation);
 
-    /// <summary>Deletes every key of a generation.</summary>
-    protected abstract Task DropAsync(int generation, CancellationToken cancellation);
-
     /// <inheritdoc />
     protected sealed override async Task RunAsync(CancellationToken cancellation)
     {
+        if (!generations.Active.IsLost && generations.Building is null)
+        {
+            return;
+        }
+
         var known = await generations.ListAsync(cancellation);
         if (known.Single(generation => generation.State == "active") is { IsLost: true } lost
             && await epochs.TryReadAsync() is { } epoch)
@@ -86,22 +88,10 @@ public abstract partial class RebuildJob(
             await RecoverAsync(lost, epoch, cancellation);
         }
 
-        foreach (var generation in known)
+        if (known.SingleOrDefault(generation => generation.State == "building") is { } building
+            && building.AgeSeconds >= Delay.TotalSeconds)
         {
-            if (generation.AgeSeconds < Delay.TotalSeconds)
-            {
-                continue;
-            }
-
-            if (generation.State == "building")
-            {
-                await BuildAsync(generation, cancellation);
-            }
-            else if (generation.State == "retired")
-            {
-                await DropAsync(generation.Number, cancellation);
-                await generations.MarkDroppedAsync(generation.Number, cancellation);
-            }
+            await BuildAsync(building, cancellation);
         }
     }
 

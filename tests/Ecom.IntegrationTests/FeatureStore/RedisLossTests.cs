@@ -110,6 +110,34 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         Assert.Equal(0u, await ErrorsAsync());
     }
 
+    [Fact]
+    public async Task A_recovery_does_not_wait_for_a_replaced_generation_to_be_deleted()
+    {
+        await PublishAsync(10);
+        await PositionAsync();
+        await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration);
+        await redis.GetDatabase().ScriptEvaluateAsync("""
+            for i = 1, 2500 do redis.call('HSET', 'feature-store:g10:{customer:' .. i .. '}', 'field', 1) end
+            redis.call('SET', 'feature-store:g10:position', '1')
+            """);
+        await ScalarAsync("insert into generations (generation, state, definitions) values (10, 'retired', '')");
+        await using var connection = new NpgsqlConnection(_database.ConnectionString);
+        await connection.OpenAsync();
+        await using var slow = await connection.BeginTransactionAsync();
+
+        // While its row is locked, the deletion can't end.
+        await connection.ExecuteAsync("select from generations where generation = 10 for update");
+        await Eventually.BeTrueAsync(
+            async () => !await redis.GetServers()[0].KeysAsync(pattern: "feature-store:g10:*").AnyAsync());
+        await _redis.KillAsync();
+        await _redis.StartAsync();
+
+        Assert.Equal(1, await EqualsExpectedAsync());
+        await slow.CommitAsync();
+        await Eventually.ReadAsync(
+            () => ScalarAsync("select count(*) from generations where state = 'dropped'"), count => count == 1);
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

@@ -1,0 +1,43 @@
+using Ecom.ServiceDefaults.Jobs;
+using Microsoft.Extensions.Logging;
+using StackExchange.Redis;
+
+namespace Ecom.ServiceDefaults.Online;
+
+/// <summary>
+/// Deletes the keys of generations that were replaced. It is a job of its own because a large generation takes long,
+/// and a recovery must not wait for that.
+/// </summary>
+internal sealed class GenerationDropJob(
+    Generations generations,
+    IConnectionMultiplexer redis,
+    ServiceIdentity identity,
+    Leases leases,
+    ILogger<GenerationDropJob> logger) : LeasedJob("drop-generations", TimeSpan.FromSeconds(2), leases, logger)
+{
+    private const int KeysAtOnce = 1_000;
+
+    protected override async Task RunAsync(CancellationToken cancellation)
+    {
+        foreach (var retired in generations.Retired.Where(one => one.AgeSeconds >= RebuildJob.Delay.TotalSeconds))
+        {
+            foreach (var primary in redis.GetServers().Where(server => !server.IsReplica))
+            {
+                await DeleteAsync(primary, $"{identity.Name}:g{retired.Number}:*", cancellation);
+            }
+
+            await generations.MarkDroppedAsync(retired.Number, cancellation);
+        }
+    }
+
+    private async Task DeleteAsync(IServer primary, string pattern, CancellationToken cancellation)
+    {
+        var database = redis.GetDatabase();
+        var keys = primary.KeysAsync(database.Database, pattern, KeysAtOnce);
+        await foreach (var page in keys.Chunk(KeysAtOnce).WithCancellation(cancellation))
+        {
+            // A cluster takes the keys of one slot in a command. A single server has no slots, and takes them all.
+            await Task.WhenAll(page.GroupBy(redis.GetHashSlot).Select(slot => database.KeyDeleteAsync([.. slot])));
+        }
+    }
+}
