@@ -30,6 +30,9 @@ public sealed class OwnTelemetryTests(Backends backends) : IClassFixture<Backend
                 ["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf",
                 ["OTEL_EXPORTER_OTLP_HEADERS"] = $"X-Api-Key={ServiceHost.KeyOf(Scopes.Ingest)}",
                 ["OTEL_BSP_SCHEDULE_DELAY"] = "100",
+
+                // A slow page is traced, and on a busy machine the first one is slow.
+                ["Telemetry:SlowRequest"] = "00:01:00",
             },
             address);
         using var ops = console.CreateClient(Scopes.Ops);
