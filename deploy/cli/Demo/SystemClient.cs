@@ -60,7 +60,8 @@ internal sealed class SystemClient : IDisposable
             using var answer = await _http.GetAsync(Address(service, "/health/ready"), cancellation);
             return await answer.Content.ReadFromJsonAsync<JsonNode>(cancellation);
         }
-        catch (HttpRequestException)
+        catch (Exception silent) when (silent is HttpRequestException
+            || (silent is TaskCanceledException && !cancellation.IsCancellationRequested))
         {
             return null;
         }

@@ -20,4 +20,13 @@ public sealed class BacklogTests
 
         Assert.Equal(111, Backlog.WaitingIn(health));
     }
+
+    [Fact]
+    public async Task A_service_that_is_too_busy_to_answer_is_waited_for()
+    {
+        await using var system = new ScriptedSystem { Silent = "/health/ready" };
+        using var client = new SystemClient(await system.StartAsync()) { Timeout = TimeSpan.FromMilliseconds(100) };
+
+        Assert.Equal(7, await new Backlog(client).CountAsync(default));
+    }
 }
