@@ -41,16 +41,34 @@ internal sealed class Spelling
         ? isDay ? DateOrder.DayFirst : DateOrder.MonthFirst
         : (OpenDate is null && _dayFirst == 0) || Clear(_points, _commas) == false ? DateOrder.DayFirst : null;
 
+    /// <summary>Whether some date can only begin with the day.</summary>
+    public bool HasDayFirst => _dayFirst > 0;
+
     /// <summary>The decimal sign where nobody can be asked.</summary>
     /// <remarks>
     /// Programs write 1.250 for one and a quarter; semicolons between fields are a sign of spreadsheets that do not.
     /// </remarks>
     /// <exception cref="SetupException">The numbers leave it open.</exception>
-    public char PointOf(Table table) => Point
-        ?? (_commas == 0 && !_hasOpenComma && table is not TextTable { Separator: ';' } ? '.'
-            : throw new SetupException($"{table.Name}: " + (OpenNumber is null
-                ? "some numbers have a point before the fraction, others a comma."
-                : $"{OpenNumber} may be thousands or have a fraction.") + " Write numbers as 1250.00."));
+    public char PointOf(Table table) =>
+        Point is null && table is TextTable { Separator: ';' } ? throw Open(table.Name) : AssumePoint(table.Name, null);
+
+    /// <summary>The decimal sign; the point if nothing speaks against it, which is reported.</summary>
+    /// <exception cref="SetupException">Numbers with commas leave it open.</exception>
+    public char AssumePoint(string file, Action<string>? report)
+    {
+        if (Point is { } clear)
+        {
+            return clear;
+        }
+
+        if (_commas > 0 || _hasOpenComma)
+        {
+            throw Open(file);
+        }
+
+        report?.Invoke($"{file}: {OpenNumber} may be thousands; the point is taken as the decimal sign.");
+        return '.';
+    }
 
     /// <summary>The order of dates where nobody can be asked.</summary>
     /// <exception cref="SetupException">The dates leave it open.</exception>
@@ -114,6 +132,10 @@ internal sealed class Spelling
             _monthFirst += numbers.First > numbers.Second ? 0 : 1;
         }
     }
+
+    private SetupException Open(string file) => new($"{file}: " + (OpenNumber is null
+        ? "some numbers have a point before the fraction, others a comma."
+        : $"{OpenNumber} may be thousands or have a fraction.") + " Write numbers as 1250.00.");
 
     private static bool? Clear(int yes, int no) =>
         yes > 0 && no <= FewestShare * yes ? true : no > 0 && yes <= FewestShare * no ? false : null;

@@ -45,8 +45,10 @@ internal static class InteractionFile
         var lines = TextLines.Read(path).Take(Sampled)
             .Select(line => line.Text.Split((char[])[' ', ',', ';', '\t', ':'], StringSplitOptions.RemoveEmptyEntries))
             .ToArray();
+        // An item may be called "decorating-kit": a header has numbers below it.
         var isNamed = lines.Length > 1
-            && lines[0].Any(field => field.Contains("rating", StringComparison.OrdinalIgnoreCase));
+            && lines[0].Any(field => field.Contains("rating", StringComparison.OrdinalIgnoreCase))
+            && !lines[0].Any(IsNumber) && lines[1..].Count(fields => fields.Skip(2).Any(IsNumber)) * 2 >= lines.Length;
         var rows = isNamed ? lines[1..] : lines;
         var ratings = rows.Where(fields => fields.Length is 3 or 4).Select(fields => RatingOf(fields[2])).ToArray();
         var looksSo = rows.Length >= FewestRatings && ratings.Length == rows.Length && !ratings.Contains(-1)
@@ -58,6 +60,8 @@ internal static class InteractionFile
                 + "Use --ratings for them.");
         }
     }
+
+    private static bool IsNumber(string field) => NumberText.TryRead(field.Trim('"'), '.', out _);
 
     private static decimal RatingOf(string field) =>
         decimal.TryParse(field, NumberStyles.Float, CultureInfo.InvariantCulture, out var rating)

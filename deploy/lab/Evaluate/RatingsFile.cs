@@ -17,15 +17,17 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
     /// Separated by <c>::</c>, by blanks, or as tables are. A first line whose third field is called rating is a
     /// header.
     /// </remarks>
+    /// <param name="path">The file.</param>
+    /// <param name="report">Called with what is assumed where the file leaves it open.</param>
     /// <exception cref="SetupException">Something is missing or no number; the message names file and line.</exception>
-    public static RatingsFile Read(string path)
+    public static RatingsFile Read(string path, Action<string>? report = null)
     {
         var (userIndex, itemIndex) = (new IdIndex(), new IdIndex());
         var (users, items, values) = (new List<int>(), new List<int>(), new List<float>());
-        var table = new FileInfo(path) is { Exists: true, Length: 0 } ? throw Empty(path) : TableFile.Open(path)[0];
-        var point = PointOf(table);
+        var rows = PlainRatings.Of(path) ?? FieldRows.Of(TableFile.Open(path)[0]);
+        var point = PointOf(rows, path, report);
         var isFirst = true;
-        foreach (var (number, fields) in FieldRows.Of(table))
+        foreach (var (number, fields) in rows)
         {
             if (fields.Length < 3 || fields[0].Length == 0 || fields[1].Length == 0)
             {
@@ -33,7 +35,7 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
                     $"{path} line {number}: a line is 'user item rating', this is '{string.Join(' ', fields)}'.");
             }
 
-            var isHeader = isFirst && fields[2].Contains("rating", StringComparison.OrdinalIgnoreCase);
+            var isHeader = isFirst && IsHeader(fields);
             isFirst = false;
             if (isHeader)
             {
@@ -47,24 +49,26 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
 
         return values.Count > 0
             ? new RatingsFile([.. users], [.. items], [.. values], userIndex.Count, itemIndex.Count)
-            : throw Empty(path);
+            : throw new SetupException($"{path}: no ratings in it.");
     }
 
-    private static char PointOf(Table table)
+    /// <summary>Whether the first line of a file names its columns.</summary>
+    public static bool IsHeader(string[] fields) => fields[2].Contains("rating", StringComparison.OrdinalIgnoreCase);
+
+    // Nobody rates in thousands: where the column leaves it open, 1.250 has a fraction.
+    private static char PointOf(IEnumerable<(int Line, string[] Fields)> rows, string path, Action<string>? report)
     {
         var spelling = new Spelling();
-        foreach (var (_, fields) in FieldRows.Of(table))
+        foreach (var (_, fields) in rows)
         {
             spelling.SeeNumber(fields.ElementAtOrDefault(2));
         }
 
-        return spelling.PointOf(table);
+        return spelling.AssumePoint(path, report);
     }
 
     private static float Value(string field, char point, string path, int number) =>
         NumberText.TryReadDouble(field, point, out var value) && float.IsFinite((float)value)
             ? (float)value
             : throw new SetupException($"{path} line {number}: the rating '{field}' is no finite number.");
-
-    private static SetupException Empty(string path) => new($"{path}: no ratings in it.");
 }

@@ -44,7 +44,8 @@ internal static class RecommendEvaluation
             { Ratings: { } ratings } => new(
                 NameOf(ratings),
                 RatingsEvaluation.Factorisation,
-                RatingsEvaluation.Run(RatingsFile.Read(ratings), options.Seed, report, cancellation: cancellation))
+                RatingsEvaluation.Run(
+                    RatingsFile.Read(ratings, report), options.Seed, report, cancellation: cancellation))
             {
                 Use = "served once the trainer ratings has made it",
             },

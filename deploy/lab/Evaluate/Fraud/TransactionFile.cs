@@ -50,12 +50,14 @@ internal sealed record TransactionFile
     }
 
     /// <summary>Reads a table whose header names the columns, in any order.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="report">Called with what is assumed where the file leaves it open.</param>
     /// <exception cref="SetupException">Something is missing or wrong; the message names file and line.</exception>
-    public static TransactionFile Read(string path)
+    public static TransactionFile Read(string path, Action<string>? report = null)
     {
         var (customers, terminals) = (new IdIndex(), new IdIndex());
         var rows = new List<(long AtMs, int Customer, int Terminal, long Amount, bool IsFraud)>();
-        var (point, dates) = FindSpelling(path);
+        var spelling = PaymentSpelling.Find(path, _columns, time: 0, amount: 3, report);
         using var file = NamedColumns.Open(path, _columns);
         while (file.Read())
         {
@@ -74,34 +76,17 @@ internal sealed record TransactionFile
             field.IsEmpty ? throw file.Bad("an id is needed, this is ''") : field.ToString();
 
         long Time(ReadOnlySpan<char> field) =>
-            TimeText.TryRead(field, dates, TimeZoneInfo.Utc, out var at) && at > DateTimeOffset.UnixEpoch
+            spelling.TryReadTime(field, out var at) && at > DateTimeOffset.UnixEpoch
                 ? at.ToUnixTimeMilliseconds()
                 : throw file.Bad($"a time is '2018-04-01 00:00:31' and after 1970, this is '{field}'");
 
         long Amount(ReadOnlySpan<char> field) =>
-            NumberText.TryRead(field, point, out var amount) && amount is >= 0 and <= 1_000_000_000_000
+            NumberText.TryRead(field, spelling.Point, out var amount) && amount is >= 0 and <= 1_000_000_000_000
                 ? (long)decimal.Round(amount * 100)
                 : throw file.Bad($"an amount is a number from 0 to 1e12, this is '{field}'");
 
         bool Truth(ReadOnlySpan<char> field) => field is "0" or "1"
             ? field is "1" : throw file.Bad($"fraud is 0 or 1, this is '{field}'");
-    }
-
-    // What one row leaves open, as 05/03/2018, all of them may tell.
-    private static (char Point, DateOrder Dates) FindSpelling(string path)
-    {
-        var spelling = new Spelling();
-        using var file = NamedColumns.Open(path, _columns);
-        while (file.Read())
-        {
-            spelling.SeeTime(file[0]);
-            spelling.SeeNumber(file[3]);
-        }
-
-        return (
-            spelling.Point ?? throw new SetupException(
-                $"{path}: {spelling.OpenNumber} may be thousands or have a fraction. Write amounts as 1250.00."),
-            spelling.DatesOf(path));
     }
 
     private static TransactionFile Ordered(
