@@ -24,7 +24,8 @@ internal sealed class EventVocabulary
         "Coupon Denied", "Coupon Removed", "Product Shared", "Cart Shared", "Product Removed from Wishlist",
     ];
 
-    private static readonly string[] _ofOrders = ["products", "total", "revenue"];
+    private static readonly string[] _ofOrders =
+        ["products", "total", "subtotal", "revenue", "discount", "shipping", "tax"];
 
     private readonly FrozenDictionary<string, VocabularyEntry> _tracked;
     private readonly VocabularyEntry _page;

@@ -73,10 +73,17 @@ public sealed class SenderHabitsTests
             .LeftOut,
         one => one is { Path: "$.event", Reason: "value_unknown" });
 
-    [Fact]
-    public void An_update_says_what_it_leaves_as_it_was() => Assert.Contains(
-        Read.Track("Order Updated", new { order_id = "o1", total = 30 }).LeftOut,
-        one => one.Path == "$.properties.total");
+    [Theory]
+    [InlineData("products")]
+    [InlineData("total")]
+    [InlineData("subtotal")]
+    [InlineData("revenue")]
+    [InlineData("discount")]
+    [InlineData("shipping")]
+    [InlineData("tax")]
+    public void An_update_says_what_it_leaves_as_it_was(string name) => Assert.Contains(
+        Read.Track("Order Updated", new Dictionary<string, object> { ["order_id"] = "o1", [name] = 30 }).LeftOut,
+        one => one.Path == $"$.properties.{name}");
 
     [Theory]
     [InlineData("data")]
