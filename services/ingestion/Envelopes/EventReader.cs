@@ -114,6 +114,11 @@ internal sealed class EventReader(
     private Envelope ReadEnvelope(Fields root, Guid eventId, Receipt receipt, string? type)
     {
         var envelope = Envelope.Read(root, eventId, receipt, personal);
+        if (type is "track" or "page" or "screen" && !envelope.Traits.Lacks("consents"))
+        {
+            envelope.Traits.Describing.Fail(Reasons.TraitNotKept, "consents", "only an identify event changes them");
+        }
+
         if (type != "alias")
         {
             return envelope;

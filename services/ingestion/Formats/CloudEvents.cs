@@ -118,6 +118,29 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
         }
 
         to.Copy("properties", data);
+        if (name is null && last == "identify")
+        {
+            WriteTraits(to, data);
+        }
+    }
+
+    // An identify event has no properties: data that names no traits consists of them.
+    private static void WriteTraits(Utf8JsonWriter to, JsonElement data)
+    {
+        if (data.Find("traits").ValueKind != JsonValueKind.Undefined
+            || data.Find("context").Find("traits").ValueKind != JsonValueKind.Undefined)
+        {
+            return;
+        }
+
+        to.WriteStartObject("traits");
+        foreach (var (name, value) in data.Entries()
+            .Where(field => field.Name is not ("messageId" or "timestamp") && !_ofSender.Contains(field.Name)))
+        {
+            to.Copy(name, value);
+        }
+
+        to.WriteEndObject();
     }
 
     // An id is unique within its source only.

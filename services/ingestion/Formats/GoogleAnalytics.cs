@@ -82,9 +82,7 @@ internal static class GoogleAnalytics
         to.WriteStartObject();
         to.WriteString("type", "identify");
         WriteEnvelope(to, request, one: default, messageId);
-        to.WriteStartObject("traits");
-        GoogleUser.WriteTraits(to, request);
-        to.WriteEndObject();
+        GoogleUser.Write(to, request);
         to.WriteEndObject();
     }
 

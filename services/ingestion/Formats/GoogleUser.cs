@@ -2,38 +2,46 @@ using System.Text.Json;
 
 namespace Ecom.Ingestion.Formats;
 
-/// <summary>User properties and consent of a request of Google Analytics 4 → traits in Segment's format.</summary>
+/// <summary>User properties and consent of a request of Google Analytics 4 → parts of an identify event.</summary>
+/// <remarks>What has another form than Google's is passed on as it is, for the reader to name.</remarks>
 internal static class GoogleUser
 {
     private const string Properties = "user_properties";
     private const string Consent = "consent";
 
-    /// <summary>Whether a request says anything of a known customer.</summary>
+    /// <summary>Whether a request says anything of its customer or browser.</summary>
     public static bool IsDescribed(JsonElement request) =>
-        request.FindText("user_id") is { Length: > 0 }
-        && (request.Find(Properties).Entries().Any() || request.Find(Consent).Entries().Any());
+        IsFilled(request.Find(Properties)) || IsFilled(request.Find(Consent));
 
-    /// <summary>Writes the traits into the open object.</summary>
-    public static void WriteTraits(Utf8JsonWriter to, JsonElement request)
+    /// <summary>Writes traits and consent into the open event.</summary>
+    public static void Write(Utf8JsonWriter to, JsonElement request)
     {
-        foreach (var (name, property) in request.Find(Properties).Entries())
+        var properties = request.Find(Properties);
+        to.WriteStartObject("traits");
+        if (properties.ValueKind != JsonValueKind.Object && IsFilled(properties))
         {
-            to.Copy(name, property.ValueKind == JsonValueKind.Object ? property.Find("value") : property);
+            to.Copy(Properties, properties);
         }
 
-        to.WriteStartArray("consents");
-        foreach (var (purpose, said) in request.Find(Consent).Entries())
+        foreach (var (name, property) in properties.Entries())
         {
-            to.WriteStartObject();
-            to.WriteString("purpose", purpose);
-            to.WriteBoolean("granted", IsGranted(said));
-            to.WriteEndObject();
+            var value = property.Find("value");
+            to.Copy(name, value.ValueKind == JsonValueKind.Undefined ? property : value);
         }
 
-        to.WriteEndArray();
+        to.WriteEndObject();
+        if (IsFilled(request.Find(Consent)))
+        {
+            to.Copy(Consent, request.Find(Consent));
+        }
     }
 
-    // Servers write it in capitals, Google's tag in small letters.
-    private static bool IsGranted(JsonElement said) =>
-        said.ValueKind == JsonValueKind.String && (said.ValueEquals("GRANTED") || said.ValueEquals("granted"));
+    // PHP writes an empty object as [].
+    private static bool IsFilled(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Undefined or JsonValueKind.Null => false,
+        JsonValueKind.Object => value.EnumerateObject().Any(),
+        JsonValueKind.Array => value.GetArrayLength() > 0,
+        _ => true,
+    };
 }

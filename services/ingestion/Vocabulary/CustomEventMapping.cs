@@ -8,6 +8,8 @@ namespace Ecom.Ingestion.Vocabulary;
 /// <summary>Events of the shop's own, and those that have no equal here → <see cref="CustomEvent"/>.</summary>
 internal sealed class CustomEventMapping(PersonalData personal)
 {
+    private static readonly string[] _ofCustomers = ["phone", "createdAt", "created_at"];
+
     private readonly PlainProperties _reader = new(personal);
 
     public Mapped Tracked(Envelope envelope, string name) =>
@@ -28,6 +30,11 @@ internal sealed class CustomEventMapping(PersonalData personal)
     /// <summary>What somebody without a customer id says of themselves, as in the form of a newsletter.</summary>
     public static Mapped Introduced(Envelope envelope, CustomerIdentified said)
     {
+        foreach (var name in envelope.Traits.Names().Where(_ofCustomers.Contains))
+        {
+            envelope.Traits.Describing.Fail(Reasons.TraitNotKept, name, "kept only of a customer with a userId");
+        }
+
         (string Name, string? Value)[] known =
         [
             ("email", said.EmailHash), ("email_domain", said.EmailDomain), ("country", said.Country),

@@ -36,7 +36,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     }
 
     [Fact]
-    public async Task What_google_says_of_a_known_user_identifies_them_and_only_granted_is_granted()
+    public async Task What_google_says_of_a_known_user_identifies_them_and_only_denied_is_a_refusal()
     {
         const string Said = """
             "user_properties":{"city":{"value":"Cork"},"gender":"odd"},"events":[{"name":"view_cart"}],
@@ -49,7 +49,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
         var identified = await BodyAsync("google-cy", "CustomerIdentified");
         Assert.Equal("Cork", identified.GetProperty("city").GetString());
         Assert.Equal(
-            ["ad_user_data True", "ad_personalization False", "other False"],
+            ["ad_user_data True", "ad_personalization False"],
             identified.GetProperty("consents").EnumerateArray()
                 .Select(consent => $"{consent.GetProperty("purpose")} {consent.GetProperty("granted")}"));
     }
