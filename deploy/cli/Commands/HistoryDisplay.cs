@@ -21,6 +21,11 @@ internal static class HistoryDisplay
         foreach (var table in history.Tables)
         {
             yield return TableLine(table);
+            foreach (var ids in table.Ungrouped)
+            {
+                yield return $"  {ids.Target} ids are read without their thousands separator: {ids.Example} is "
+                    + GroupedIds.Digits(ids.Example!);
+            }
         }
 
         var figures = history.Figures;

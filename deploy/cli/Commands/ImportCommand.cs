@@ -43,6 +43,11 @@ internal static class ImportCommand
         Description = "The decimal sign of numbers.",
     };
 
+    private static readonly Option<string?> _ids = new("--ids")
+    {
+        Description = "Whether a column of ids such as 1,001 holds numbers with a thousands separator.",
+    };
+
     private static readonly Option<string?> _encoding = new("--encoding")
     {
         Description = "Encoding of text, such as windows-1251; else UTF-8, UTF-16 or cp1252 by what fits.",
@@ -88,11 +93,12 @@ internal static class ImportCommand
     {
         _dates.AcceptOnlyFromAmong("day-first", "month-first");
         _decimal.AcceptOnlyFromAmong("point", "comma");
+        _ids.AcceptOnlyFromAmong("numbers", "as-written");
         var command = new Command("import",
             "Loads a shop's exports: says what it understood, asks, and sends. Run it again to resume it.")
         {
-            _files, _dryRun, _yes, _map, _saveMap, _dates, _decimal, _encoding, _timeZone, _currency, _moveToPresent,
-            _noTraining, _rejected, _json, _url, _key, OnlineRetail(),
+            _files, _dryRun, _yes, _map, _saveMap, _dates, _decimal, _ids, _encoding, _timeZone, _currency,
+            _moveToPresent, _noTraining, _rejected, _json, _url, _key, OnlineRetail(),
         };
         command.SetAction(RunAsync);
         return command;
@@ -183,6 +189,7 @@ internal static class ImportCommand
                 _ => DateOrder.MonthFirst,
             },
             Point = parsed.GetValue(_decimal) switch { null => null, "comma" => ',', _ => '.' },
+            IdsAreNumbers = parsed.GetValue(_ids) is { } ids ? ids == "numbers" : null,
             Encoding = parsed.GetValue(_encoding),
             ShopCurrency = shop.Currency,
             Zone = TimeZoneInfo.TryFindSystemTimeZoneById(zone, out var found) ? found : throw new SetupException(
@@ -234,7 +241,7 @@ internal static class ImportCommand
         var json = new Option<bool>("--json") { Description = "Prints JSON instead of progress and a table." };
         var url = new Option<string?>("--url") { Description = _url.Description };
         var key = new Option<string?>("--key") { Description = _key.Description };
-        var command = new Command("online-retail", "The same as ./ecom import FILE --yes.")
+        var command = new Command("online-retail", "The same as ./ecom import FILE --yes --ids as-written.")
         {
             file, keepDates, url, key, json,
         };

@@ -13,6 +13,7 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
 
     private readonly RejectedRows _rejected = new();
     private readonly List<string> _open = [];
+    private readonly Dictionary<MappedTable, GroupedIds[]> _ids = [];
     private IReadOnlyList<MappedTable> _tables = [];
     private DiskSort<Record>? _records;
 
@@ -27,17 +28,29 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
     public void Read(IReadOnlyList<string> paths, IReadOnlyList<Mapping> own, Action<int> progress)
     {
         _tables = Recognition.Of([.. paths.Select(path => TableFile.Open(path, choice.Encoding))], own);
-        _records = new DiskSort<Record>(
-            Record.Compare, (to, record) => record.Write(to), from => Record.Read(from, _tables), MostRecordsInMemory);
+        _records = NewSort();
         foreach (var table in _tables)
         {
+            var before = _records.Count;
+            var ids = _ids[table] = [.. table.Fields.Where(Targets.IsId).Select(target => new GroupedIds(target))];
             foreach (var record in table.Read((line, reason) => _rejected.Add(table.Number, line, reason)))
             {
                 _records.Add(record);
+                foreach (var column in ids)
+                {
+                    column.See(record.Stated(column.Target));
+                }
+
                 if (_records.Count % RowsPerReport == 0)
                 {
                     progress(_records.Count);
                 }
+            }
+
+            if (_records.Count == before && table.LeftOut.Keys.SequenceEqual([MappedTable.Nameless]))
+            {
+                throw new SetupException($"{table.Table.Name}: the event column is empty in all rows. Fill it in, "
+                    + "or name the event in a mapping (--map) under \"always\".");
             }
         }
 
@@ -45,9 +58,15 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
         {
             throw new SetupException($"{_tables[0].Table.Name}: there are no rows below the header.");
         }
+
+        if (_records.Count == 0 && _tables.FirstOrDefault(table => table.LeftOut.Count > 0) is { } unused)
+        {
+            throw new SetupException($"{unused.Table.Name}: no row has an event that is imported, only such as "
+                + $"'{unused.LeftOut.Keys.First()}'. A mapping (--map) says what the names mean.");
+        }
     }
 
-    /// <summary>Decides how numbers and dates are written; asks for what the columns leave open.</summary>
+    /// <summary>Decides how numbers, dates and ids are written; asks for what the columns leave open.</summary>
     /// <exception cref="SetupException">Nobody is there to answer; the message names the options.</exception>
     public void Settle()
     {
@@ -59,6 +78,17 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
         if (_open.Count > 0)
         {
             throw new SetupException(string.Join('\n', _open));
+        }
+
+        if (_tables.Any(table => table.Ungrouped.Count > 0))
+        {
+            // Records stand in the order of their ids.
+            using var written = _records!;
+            _records = NewSort();
+            foreach (var record in written.Sorted())
+            {
+                _records.Add(record.Ungrouped());
+            }
         }
     }
 
@@ -74,8 +104,22 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
 
     public void Dispose() => _records?.Dispose();
 
+    private DiskSort<Record> NewSort() =>
+        new(Record.Compare, (to, record) => record.Write(to), from => Record.Read(from, _tables), MostRecordsInMemory);
+
+    private GroupedIds[] FindUngrouped(MappedTable table)
+    {
+        var grouped = Array.FindAll(_ids[table], ids => ids.Example is not null);
+        return grouped is [{ Example: { } example } first, ..] && (choice.IdsAreNumbers ?? Ask(table, new OpenQuestion(
+            $"{first.Target} ids such as {example} have a thousands separator, as spreadsheets add it, and would not "
+                + $"match {GroupedIds.Digits(example)} elsewhere. Are they numbers? If they were imported as written "
+                + "before, keep them so, or everything counts twice.",
+            "--ids", ["numbers", "as-written"])) == "numbers") ? grouped : [];
+    }
+
     private void Decide(MappedTable table)
     {
+        table.Ungrouped = FindUngrouped(table);
         table.Currency = choice.Currency ?? FindCurrency(table);
         table.Zone = table.Mapping.TimeZone is { } zone ? TimeZoneInfo.FindSystemTimeZoneById(zone) : choice.Zone;
         var spelling = table.Spelling;

@@ -8,6 +8,7 @@ namespace Ecom.Cli.Import;
 /// <summary>A table whose columns are understood.</summary>
 internal sealed class MappedTable
 {
+    public const string Nameless = "without a name";
     private const int MostPooled = 200_000;
     private const int FewestColumns = 4;
 
@@ -85,6 +86,9 @@ internal sealed class MappedTable
 
     /// <summary>How its numbers and dates are written; complete once all rows are read.</summary>
     public Spelling Spelling { get; } = new();
+
+    /// <summary>Columns of ids that were read without their thousands separators.</summary>
+    public IReadOnlyList<GroupedIds> Ungrouped { get; set; } = [];
 
     /// <summary>Rows that were read, without blank ones.</summary>
     public int Rows { get; private set; }
@@ -299,7 +303,7 @@ internal sealed class MappedTable
             var name = Value(Targets.Event);
             if (name is null or "none")
             {
-                var word = ValueOf(Targets.Event, values).Stated ?? "without a name";
+                var word = ValueOf(Targets.Event, values).Stated ?? Nameless;
                 LeftOut[word] = LeftOut.GetValueOrDefault(word) + (line == _lastLeftOut ? 0 : 1);
                 _lastLeftOut = line;
                 return null;

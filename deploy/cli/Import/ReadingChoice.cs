@@ -11,6 +11,9 @@ internal sealed record ReadingChoice
     /// <summary>What stands before the fraction; null to find out.</summary>
     public char? Point { get; init; }
 
+    /// <summary>Whether 1,001 in a column of such ids is 1001; null to ask.</summary>
+    public bool? IdsAreNumbers { get; init; }
+
     /// <summary>Encoding of text; null to find out.</summary>
     public string? Encoding { get; init; }
 

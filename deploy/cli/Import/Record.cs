@@ -24,6 +24,24 @@ internal sealed class Record(MappedTable table, int line, RecordKind kind, strin
     /// <summary>The value of a field as it was written.</summary>
     public string? Stated(string target) => table.ValueOf(target, values).Stated;
 
+    /// <summary>The same row with the ids of <see cref="MappedTable.Ungrouped"/> as digits alone.</summary>
+    public Record Ungrouped()
+    {
+        var (plain, plainKey) = (values.ToArray(), key);
+        foreach (var (place, target) in table.Fields.Index())
+        {
+            if (table.Ungrouped.Any(ids => ids.Target == target))
+            {
+                // Further rows of an order may leave its id out.
+                var isKey = kind == RecordKind.Orders ? target == Targets.Order : values[place] == key;
+                plainKey = isKey ? GroupedIds.Digits(key) : plainKey;
+                plain[place] = values[place] is { } id ? GroupedIds.Digits(id) : null;
+            }
+        }
+
+        return new Record(table, line, kind, plainKey, plain);
+    }
+
     /// <summary>Takes rows that say the same for one.</summary>
     public static IEqualityComparer<Record> SameContent { get; } = EqualityComparer<Record>.Create(
         (one, other) => one!.Values.AsSpan().SequenceEqual(other!.Values),

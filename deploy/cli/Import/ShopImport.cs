@@ -31,6 +31,8 @@ internal sealed class ShopImport(
             {
                 Zone = TimeZoneInfo.FindSystemTimeZoneById(shop.TimeZone),
                 ShopCurrency = shop.Currency,
+                // Events are known by their ids: written in another way, those of an earlier import would count twice.
+                IdsAreNumbers = false,
             });
         reader.Read(files, [], rows => progress("Reading", rows, 0));
         reader.Settle();

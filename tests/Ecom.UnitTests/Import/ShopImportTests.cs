@@ -52,6 +52,14 @@ public sealed class ShopImportTests : IDisposable
     }
 
     [Fact]
+    public async Task The_command_of_the_first_release_keeps_ids_with_a_thousands_separator()
+    {
+        await ImportAsync(_files.Write("shop.csv", Header + "\"1,001\",90001,Mug,1,2026-03-01,5.00,k,France\n"));
+
+        Assert.True(new SentOrders(States, _address.ToString()).Knows("online-retail-1,001"));
+    }
+
+    [Fact]
     public async Task An_import_that_a_full_disk_stopped_goes_on_once_there_is_room()
     {
         var file = Orders(10);
