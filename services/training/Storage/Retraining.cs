@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Ecom.ServiceDefaults.Storage;
+using Ecom.Training.Trainers;
 using Microsoft.Extensions.Options;
 using Npgsql;
 
@@ -41,7 +42,8 @@ internal sealed class Retraining(
 
     /// <summary>
     /// Queues a run of the champion's recipe in the connection's transaction, unless the model has no champion or that
-    /// recipe had a run within <see cref="TrainingOptions.RetrainPause"/>.
+    /// recipe had a run within <see cref="TrainingOptions.RetrainPause"/>. A <see cref="FraudFallback"/> is followed
+    /// by a run of the trees that it stands in for.
     /// </summary>
     /// <returns>True when a run was queued.</returns>
     public async Task<bool> QueueIfQuietAsync(
@@ -80,7 +82,16 @@ internal sealed class Retraining(
             Options = champion.Options,
             TraceParent = Activity.Current?.Id,
         };
-        return await runs.QueueAsync(connection, run, cancellation);
+        var isQueued = await runs.QueueAsync(connection, run, cancellation);
+        if (await FraudFallback.FindReplacedAsync(connection, champion, cancellation) is { } trees)
+        {
+            await runs.QueueAsync(
+                connection,
+                run with { RunId = Guid.NewGuid(), Trainer = FraudTreesTrainer.TrainerName, Options = trees },
+                cancellation);
+        }
+
+        return isQueued;
     }
 }
 

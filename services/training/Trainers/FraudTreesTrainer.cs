@@ -6,7 +6,9 @@ namespace Ecom.Training.Trainers;
 /// <summary>Gradient boosted trees; the default fraud model.</summary>
 internal sealed class FraudTreesTrainer : FraudTrainer
 {
-    public override string Name => "fraud-trees";
+    public const string TrainerName = "fraud-trees";
+
+    public override string Name => TrainerName;
 
     public override IReadOnlyList<string> Baselines => [Rules, FraudLogisticTrainer.TrainerName];
 

@@ -1,0 +1,102 @@
+using System.Text.Json;
+using Ecom.Cli.Demo;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Training;
+using Ecom.Fraud.Payments;
+using Ecom.Fraud.Storage;
+using Ecom.IntegrationTests.Fraud;
+using Ecom.ServiceDefaults.Keys;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Ecom.Training.Storage;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Training;
+
+/// <summary>What an import trains when the trees give no champion, and what the schedule makes of it.</summary>
+public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
+    : IClassFixture<FraudFixture>, IClassFixture<Backends>, IDisposable
+{
+    private const string Trees = "fraud-trees";
+    private const string Logistic = "fraud-logistic";
+    private const int Days = 70;
+    private const int ADay = 3;
+    private const int TooMany = 1_000;
+
+    private static readonly object _options = new { labelMaturityDays = 5, minimumFrauds = 5 };
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ecom-fallback-");
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [Fact]
+    public async Task The_fallback_becomes_champion_and_the_trees_are_tried_again_until_a_person_chooses()
+    {
+        await DecideAsync();
+        await using var training = await TrainingFixture.StartAsync(
+            backends,
+            ("Services:Fraud", fraud.First.Address.ToString()),
+            ("Keys:Own", ServiceHost.KeyOf(Scopes.Ops)),
+            ("Training:RetrainPause", "00:00:00"));
+        using var client = Connect(training);
+        var recipe = new Recipe(Trees, new { minimumFrauds = TooMany }) { FallbackOptions = _options };
+
+        var errors = await new TrainingRuns(client, "import").RunAsync([recipe], _ => { }, default);
+
+        Assert.Null(errors[Trees]);
+        Assert.Equal(Logistic, $"{(await training.GetAsync("/v1/models/fraud/champion")).GetProperty("trainer")}");
+        var again = await RetrainAsync(training);
+        Assert.Equal([Logistic, Trees], again.Select(run => $"{run.GetProperty("trainer")}"));
+        Assert.Equal(TooMany, again[1].GetProperty("options").GetProperty("minimumFrauds").GetInt32());
+
+        await training.ExecuteAsync("update promotions set promoted_by = 'ann'");
+        Assert.Single(await RetrainAsync(training));
+
+        await training.ExecuteAsync("update promotions set promoted_by = 'gate'");
+        await training.StartRunAsync(Logistic, _options);
+        Assert.Single(await RetrainAsync(training));
+    }
+
+    // The runs that the schedule adds, oldest first.
+    private static async Task<JsonElement[]> RetrainAsync(TrainingFixture training)
+    {
+        var before = (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength();
+        await training.Service.Services.GetRequiredService<Retraining>()
+            .QueueIfQuietAsync("fraud", "schedule", "schedule", default);
+        return [.. (await training.GetAsync("/v1/runs")).GetProperty("runs").EnumerateArray().Reverse().Skip(before)];
+    }
+
+    private SystemClient Connect(TrainingFixture training)
+    {
+        var instance = new InstanceDirectory(_folder.FullName);
+        instance.Save("secrets/keys.json", new { admin = ServiceHost.KeyOf(Scopes.Ops) });
+        instance.Save("state.json", new { training = training.Service.Address.Port });
+        return new SystemClient(new InstanceDirectory(_folder.FullName));
+    }
+
+    // Every fourth payment is large and a fraud, which a line can tell.
+    private async Task DecideAsync()
+    {
+        var services = fraud.First.Services;
+        var start = TimeProvider.System.GetUtcNow().AddDays(-Days - 1);
+        for (var at = 0; at < Days * ADay; at++)
+        {
+            var (isFraud, who) = (at % 4 == 0, at % 31);
+            var amount = (isFraud ? 25_000 : 2_000) + (at * 37 % 900);
+            var payment = FraudFixture.Payment($"p{at}", $"c{who}", $"d{who}", start.AddDays(at / (double)ADay)) with
+            {
+                Amount = new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" },
+            };
+            await services.GetRequiredService<DecisionStore>().DecideAsync(payment, Arrival.Request, default);
+            if (isFraud)
+            {
+                await services.GetRequiredService<LabelStore>().RecordAsync(
+                    new NewLabel(
+                        PaymentIds.Scored($"label {at}"), payment.PaymentId, true, "dispute", "fraudulent",
+                        payment.AttemptedAt.AddDays(1)),
+                    default);
+            }
+        }
+    }
+}
