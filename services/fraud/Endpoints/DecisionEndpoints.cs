@@ -65,27 +65,27 @@ internal static class DecisionEndpoints
             return TypedResults.ValidationProblem(problems);
         }
 
-        var asked = body.Request!;
-        var payment = asked.ToPayment(baseCurrency, personal, now);
+        var request = body.Request!;
+        var payment = request.ToPayment(baseCurrency, personal, now);
         var decision = await decisions.DecideAsync(payment, Arrival.Request, cancellation);
         return TypedResults.Ok(DecisionResponse.Of(decision) with
         {
-            Ignored = [.. body.Ignored, .. NotJudged(asked, payment.CardHash, decision)],
+            Ignored = [.. body.Ignored, .. NotJudged(request, payment.CardHash, decision)],
         });
     }
 
     // A payment that comes again has its first decision, whatever it is, whoever pays and with what card.
-    private static IEnumerable<string> NotJudged(AssessRequest asked, string? card, Decision decision)
+    private static IEnumerable<string> NotJudged(AssessRequest request, string? card, Decision decision)
     {
         var isOtherCard = card is not null && decision.Texts.GetValueOrDefault("card") != card;
         return new[]
         {
-            (Name: "amount", IsOther: asked.Amount != decision.Amount.Amount),
-            (Name: "currency", IsOther: asked.Currency != decision.Amount.Currency),
-            (Name: "customerId", IsOther: asked.CustomerId is not null && asked.CustomerId != decision.CustomerId),
-            (Name: "cardHash", IsOther: isOtherCard && asked.CardHash is not null),
-            (Name: "cardNumber", IsOther: isOtherCard && asked.CardNumber is not null),
-            (Name: "cardFingerprint", IsOther: isOtherCard && asked.CardFingerprint is not null),
+            (Name: "amount", IsOther: request.Amount != decision.Amount.Amount),
+            (Name: "currency", IsOther: request.Currency != decision.Amount.Currency),
+            (Name: "customerId", IsOther: request.CustomerId is not null && request.CustomerId != decision.CustomerId),
+            (Name: "cardHash", IsOther: isOtherCard && request.CardHash is not null),
+            (Name: "cardNumber", IsOther: isOtherCard && request.CardNumber is not null),
+            (Name: "cardFingerprint", IsOther: isOtherCard && request.CardFingerprint is not null),
         }.Where(field => field.IsOther).Select(field => field.Name);
     }
 
