@@ -5,7 +5,8 @@ namespace Ecom.Cli.Infrastructure;
 /// <summary>A Redis server of the instance's own.</summary>
 /// <param name="instance">Where it lives.</param>
 /// <param name="durable">False for tests: nothing is written to disk, and there are 512 databases.</param>
-internal sealed class RedisServer(InstanceDirectory instance, bool durable)
+/// <param name="moreSettings">Further lines of its configuration.</param>
+internal sealed class RedisServer(InstanceDirectory instance, bool durable, string moreSettings = "")
 {
     public const string Name = "redis";
 
@@ -77,6 +78,7 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable)
         save ""
         maxmemory-policy noeviction
         databases {(durable ? 16 : 512)}
+        {moreSettings}
 
         """;
 }

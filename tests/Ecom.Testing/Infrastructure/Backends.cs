@@ -152,6 +152,14 @@ public sealed class Backends : IAsyncLifetime
         return redis;
     }
 
+    /// <summary>A Redis Cluster of three primaries that only this class uses.</summary>
+    public async Task<OwnRedisCluster> StartOwnRedisClusterAsync()
+    {
+        var cluster = new OwnRedisCluster(OwnFolder);
+        await cluster.StartAsync();
+        return cluster;
+    }
+
     /// <inheritdoc />
     public async Task DisposeAsync()
     {

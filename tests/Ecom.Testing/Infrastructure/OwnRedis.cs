@@ -7,9 +7,10 @@ namespace Ecom.Testing.Infrastructure;
 public sealed class OwnRedis
 {
     private const int Kill = 9;
+    private const string Bus = "redis-bus";
 
     private readonly InstanceDirectory _instance;
-    private readonly RedisServer _server;
+    private RedisServer _server;
 
     internal OwnRedis(string directory)
     {
@@ -32,6 +33,24 @@ public sealed class OwnRedis
         }
 
         await _server.StartAsync(default);
+    }
+
+    /// <summary>Starts it for the first time as a node of a cluster, without slots and alone.</summary>
+    /// <param name="password">That of all nodes.</param>
+    /// <returns>Its port for clients, and that for other nodes.</returns>
+    internal async Task<(int Port, int BusPort)> StartAsNodeAsync(string password)
+    {
+        var port = await _instance.Ports.ForAsync(RedisServer.Name, default);
+        var busPort = await _instance.Ports.ForAsync(Bus, default);
+        _instance.SetSecret(RedisServer.Name, password);
+        _server = new RedisServer(_instance, durable: true, $"""
+            cluster-enabled yes
+            cluster-port {busPort}
+            masterauth {password}
+            repl-diskless-sync-delay 0
+            """);
+        await StartAsync();
+        return (port, busPort);
     }
 
     /// <summary>Stops the server gracefully: everything is on disk.</summary>
