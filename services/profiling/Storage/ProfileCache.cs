@@ -26,8 +26,9 @@ internal sealed class ProfileCache(IConnectionMultiplexer redis)
             var found = await redis.GetDatabase().StringGetAsync([Key(customerId), PredictionKey(customerId)]);
             return ProfileJson.Of(found[0], found[1]);
         }
-        catch (Exception error) when (error is RedisException or RedisTimeoutException)
+        catch (Exception error) when (error is RedisException or RedisTimeoutException or RedisCommandException)
         {
+            // The last: an id that begins with "}" makes no hash tag, so a cluster cannot read both keys together.
             return null;
         }
     }
@@ -49,15 +50,19 @@ internal sealed class ProfileCache(IConnectionMultiplexer redis)
     public async Task WriteAsync(IReadOnlyCollection<ScoredCustomer> scored)
     {
         using var span = RedisSpans.Start("SET", scored.Count);
-        await redis.GetDatabase().StringSetAsync(
-            [.. scored.Select(one => KeyValuePair.Create<RedisKey, RedisValue>(
-                PredictionKey(one.CustomerId), ProfileJson.Write(one)))]);
+        var database = redis.GetDatabase();
+
+        // One by one: a cluster takes no command with keys of several slots.
+        await Task.WhenAll(
+            scored.Select(one => database.StringSetAsync(PredictionKey(one.CustomerId), ProfileJson.Write(one))));
     }
 
     public async Task DeleteAsync(string customerId)
     {
         using var span = RedisSpans.Start("DEL");
-        await redis.GetDatabase().KeyDeleteAsync([Key(customerId), PredictionKey(customerId)]);
+        var database = redis.GetDatabase();
+        await Task.WhenAll(
+            database.KeyDeleteAsync(Key(customerId)), database.KeyDeleteAsync(PredictionKey(customerId)));
     }
 
     private static RedisKey Key(string customerId) => $"profiling:profile:{{{customerId}}}";
