@@ -223,10 +223,10 @@ internal sealed class DecisionStore
 
         // Visitors are read after their customers, and so after the epoch.
         var seen = states.Values.Any(state => state.AnonymousIds.Count > 0) ? null : await epoch;
-        seen ??= await _epochs.ReadAsync();
+        seen ??= await _epochs.TryReadAsync();
 
         // After the read: an epoch never comes back, so if it is still that of the generation, nothing was lost before.
-        var isIntact = !active.IsLost && active.Epoch == seen;
+        var isIntact = !active.IsLost && seen is not null && active.Epoch == seen;
         foreach (var (asked, keys) in round.Zip(entities))
         {
             asked.Decide(Judge(asked, [.. keys.Select(key => states[key])], isDegraded: !isIntact));

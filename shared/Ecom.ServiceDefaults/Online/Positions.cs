@@ -9,7 +9,8 @@ namespace Ecom.ServiceDefaults.Online;
 
 /// <summary>
 /// Keeps a position among the keys of the active generation: all that was recorded below it is surely in them. After a
-/// crash of Redis, only what was recorded from there on is applied again.
+/// crash of Redis, only what was recorded from there on is applied again. In a cluster each primary has its own, and
+/// the smallest counts.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -47,26 +48,34 @@ public sealed partial class Positions(
     /// <param name="epoch">The epoch of Redis in which it is repaired.</param>
     /// <param name="cancellation">Ends the query.</param>
     /// <returns>
-    /// Null if applying what came after it is not enough: Redis has none of the epoch in which the generation was
-    /// whole, or crashed again during the repair; the database has not reached it, because it was restored; a customer
-    /// was erased since, and would come back.
+    /// Null if applying what came after it is not enough: a primary has none of the epoch in which the generation was
+    /// whole, or Redis crashed again during the repair; slots were moved; the database has not reached it, because it
+    /// was restored; a customer was erased since, and would come back.
     /// </returns>
     public async Task<long?> FindAsync(Generation lost, string epoch, CancellationToken cancellation)
     {
         const string IsUsable = """
-            select last_value >= @position and not exists (select from erased_ids where position >= @position)
+            select last_value >= @greatest and not exists (select from erased_ids where position >= @position)
             from positions
             """;
 
-        var (position, whole, repaired) = await ReadAsync(lost);
-        if (whole is null || whole != lost.Epoch || (repaired is not null && repaired != epoch)
-            || !await database.ExecuteScalarAsync<bool>(IsUsable, new { position }, cancellation))
+        if (lost.Epoch is not { } whole || !RedisEpoch.HaveSameSlots(whole, epoch))
+        {
+            // For good: slots that are moved back do not make the positions true again.
+            await generations.MarkLostAsync(cancellation);
+            return null;
+        }
+
+        var noted = await ReadAsync(lost, await epochs.ReadPrimariesAsync());
+        var (position, greatest) = (noted.Min(one => one.Position), noted.Max(one => one.Position));
+        if (noted.Any(one => one.Whole != whole || (one.Repaired ?? epoch) != epoch)
+            || !await database.ExecuteScalarAsync<bool>(IsUsable, new { position, greatest }, cancellation))
         {
             return null;
         }
 
-        await redis.GetDatabase().StringSetAsync(
-            KeyOf(lost), $"{position} {whole} {epoch}", expiry: null, keepTtl: true);
+        await Task.WhenAll(noted.Select(one => redis.GetDatabase().StringSetAsync(
+            one.Key, $"{one.Position} {whole} {epoch}", expiry: null, keepTtl: true)));
         return position;
     }
 
@@ -80,12 +89,12 @@ public sealed partial class Positions(
             """;
 
         var active = generations.Active;
-        if (active is not { IsLost: false, Epoch: { } epoch } || await epochs.TryReadAsync() != epoch)
+        if (active.IsLost || await epochs.TryReadPrimariesAsync() is not { } now || now.Epoch != active.Epoch)
         {
             return;
         }
 
-        var (written, _, _) = await ReadAsync(active);
+        var written = (await ReadAsync(active, now)).Max(one => one.Position);
         var drawn = await database.QuerySingleAsync<Drawn>(Draw, null, cancellation);
         if (written >= drawn.Position)
         {
@@ -96,28 +105,32 @@ public sealed partial class Positions(
         {
             _open = drawn;
         }
-        else if (open.Transaction < drawn.OldestRunning)
+        else if (open.Transaction < drawn.OldestRunning && now.IsSettled)
         {
-            await epochs.TryNoteAsync(KeyOf(active), open.Position, _lifetime, epoch);
+            await Task.WhenAll(now.Primaries.Select(primary =>
+                primary.NoteAsync(KeyOf(active, primary), open.Position, _lifetime, now.Epoch)));
             _open = drawn;
         }
     }
 
-    private RedisKey KeyOf(Generation generation) => $"{identity.Name}:g{generation.Number}:position";
+    private RedisKey KeyOf(Generation generation, RedisPrimary primary) =>
+        $"{identity.Name}:g{generation.Number}:position{primary.Suffix}";
 
-    // The position, the epoch in which it was noted, and that in which a repair began from it.
-    private async Task<(long Position, string? Whole, string? Repaired)> ReadAsync(Generation generation)
-    {
-        var value = (string?)await redis.GetDatabase().StringGetAsync(KeyOf(generation));
-        return value?.Split(' ') is [var position, var whole, .. var rest]
-            ? (long.Parse(position, CultureInfo.InvariantCulture), whole, rest.FirstOrDefault())
-            : default;
-    }
+    private Task<Noted[]> ReadAsync(Generation generation, EpochReading now) =>
+        Task.WhenAll(now.Primaries.Select(primary => ReadAsync(KeyOf(generation, primary))));
+
+    private async Task<Noted> ReadAsync(RedisKey key) =>
+        ((string?)await redis.GetDatabase().StringGetAsync(key))?.Split(' ') is [var position, var whole, .. var rest]
+            ? new Noted(key, long.Parse(position, CultureInfo.InvariantCulture), whole, rest.FirstOrDefault())
+            : new Noted(key, 0, null, null);
 
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "Generation {Generation} holds more than the database, which was restored: replacing it")]
     private partial void LogAhead(int generation);
+
+    // A position, the epoch in which it was noted, and that in which a repair began from it.
+    private sealed record Noted(RedisKey Key, long Position, string? Whole, string? Repaired);
 
     private sealed record Drawn
     {

@@ -24,7 +24,7 @@ public static class RedisExtensions
             var options = ConfigurationOptions.Parse(configured);
             options.AbortOnConnectFail = false;
 
-            // The client counts among it that a file is rewritten: see RedisEpoch.
+            // The client counts among it that a file is rewritten: see RedisPrimary.
             options.AllowAdmin = true;
             options.ClientName = services.GetRequiredService<ServiceIdentity>().Name;
             return ConnectionMultiplexer.Connect(options);

@@ -5,14 +5,7 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
-using Ecom.FeatureStore;
-using Ecom.FeatureStore.Definitions;
 using Ecom.Features;
-using Ecom.Features.Online;
-using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -24,40 +17,18 @@ using Xunit;
 namespace Ecom.IntegrationTests.FeatureStore;
 
 /// <summary>Redis dies or forgets in the middle of a stream: values come back, bit for bit, and nobody helps.</summary>
-public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backends)
 {
-    private static readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow();
-
-    private readonly Dictionary<EntityKey, EntityState> _expected = [];
     private OwnRedis _redis = null!;
-    private TestDatabase _database = null!;
-    private ServiceHost _store = null!;
-    private HttpClient _client = null!;
-    private int _sent;
-
-    private Generation Active => _store.Services.GetRequiredService<Generations>().Active;
-
-    public async Task InitializeAsync()
-    {
-        _redis = await backends.StartOwnRedisAsync();
-        _database = await backends.CreateDatabaseAsync("feature_store");
-        await StartAsync();
-    }
-
-    public async Task DisposeAsync()
-    {
-        _client.Dispose();
-        await _store.DisposeAsync();
-    }
 
     [Fact]
     public async Task A_rebuild_that_other_definitions_began_gives_way()
     {
         await PublishAsync(40);
         await RecordedAsync();
-        _client.Dispose();
-        await _store.DisposeAsync();
-        await using (var connection = new NpgsqlConnection(_database.ConnectionString))
+        Client.Dispose();
+        await Store.DisposeAsync();
+        await using (var connection = new NpgsqlConnection(Database.ConnectionString))
         {
             await connection.ExecuteAsync("""
                 insert into generations (generation, state, definitions, epoch, reached)
@@ -188,11 +159,11 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await PublishAsync(40);
         await PositionAsync();
         var copy = _redis.ReadFiles();
-        await _store.Services.GetRequiredService<IBus>().Publish(new CustomerErased
+        await Store.Services.GetRequiredService<IBus>().Publish(new CustomerErased
         {
             EventId = Guid.NewGuid(),
             CustomerId = "c0",
-            RequestedAt = _now,
+            RequestedAt = Now,
             PartitionKey = "c0",
         });
         await Eventually.BeTrueAsync(async () => await ScalarAsync("select count(*) from erased_ids") == 1);
@@ -244,8 +215,8 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     [Fact]
     public async Task A_redelivery_whose_applied_ids_are_pruned_is_stopped_by_the_inbox()
     {
-        var message = new InteractionsRecorded { Interactions = [ShopMessages.Viewed(_now, "late", "p")] };
-        var bus = _store.Services.GetRequiredService<IBus>();
+        var message = new InteractionsRecorded { Interactions = [ShopMessages.Viewed(Now, "late", "p")] };
+        var bus = Store.Services.GetRequiredService<IBus>();
         var id = Guid.NewGuid();
         await bus.Publish(message, publish => publish.MessageId = id);
         // Redis has it a moment before the inbox.
@@ -257,7 +228,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
 
         await bus.Publish(message, publish => publish.MessageId = id);
         await bus.Publish(
-            new InteractionsRecorded { Interactions = [ShopMessages.Viewed(_now, "late", "p")] },
+            new InteractionsRecorded { Interactions = [ShopMessages.Viewed(Now, "late", "p")] },
             publish => publish.MessageId = Guid.NewGuid());
 
         await Eventually.BeTrueAsync(async () => await CountEventsAsync() == 2);
@@ -265,62 +236,20 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         Assert.Equal(2, await Eventually.ReadAsync(ViewsAsync, views => views is not null));
     }
 
+    protected override async Task<string> StartRedisAsync(Backends backends)
+    {
+        _redis = await backends.StartOwnRedisAsync();
+        return _redis.Configuration;
+    }
+
     // Null if Redis did not answer in time.
     private async Task<double?> ViewsAsync()
     {
-        using var answer = await _client.GetAsync("/v1/features/customer/late?names=customer_views_30d");
+        using var answer = await Client.GetAsync("/v1/features/customer/late?names=customer_views_30d");
         return answer.IsSuccessStatusCode
             ? (await answer.Content.ReadFromJsonAsync<JsonElement>())
                 .GetProperty("features")[0].GetProperty("value").GetDouble()
             : null;
-    }
-
-    private async Task StartAsync()
-    {
-        _store = await ServiceHost.StartAsync(
-            builder => builder.AddFeatureStore(),
-            app => app.MapFeatureStore(),
-            new Dictionary<string, string?>
-            {
-                ["ConnectionStrings:Postgres"] = _database.ConnectionString,
-                ["ConnectionStrings:Redis"] = _redis.Configuration + ",connectTimeout=1000,asyncTimeout=1000",
-                ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
-            });
-        _client = _store.CreateClient(Scopes.Admin);
-    }
-
-    private async Task PublishAsync(int count)
-    {
-        var bus = _store.Services.GetRequiredService<IBus>();
-        for (var i = 0; i < count; i++)
-        {
-            var (n, id) = (_sent++, Guid.NewGuid());
-            var message = new InteractionsRecorded
-            {
-                Interactions = [.. Enumerable.Range(0, 3).Select(j => ShopMessages.Viewed(
-                    _now.AddMinutes(-n - (60 * j)), $"c{n % 4}", $"p{(n + j) % 5}", session: $"s{n % 7}"))],
-            };
-            foreach (var delta in ShopFeatures.Set.Fold(id, ShopEvents.From(message)))
-            {
-                _expected.TryAdd(delta.Entity, new EntityState(ShopFeatures.Set, delta.Entity.Kind));
-                _expected[delta.Entity].Apply(delta);
-            }
-
-            // Every message comes twice.
-            await bus.Publish(message, publish => publish.MessageId = id);
-            await bus.Publish(message, publish => publish.MessageId = id);
-            await Task.Delay(10);
-        }
-    }
-
-    private Task RecordedAsync() => Eventually.ReadAsync(CountEventsAsync, count => count == _sent * 3L);
-
-    private Task<long> CountEventsAsync() => ScalarAsync("select count(*) from shop_events");
-
-    private async Task<long> ScalarAsync(string sql)
-    {
-        await using var connection = new NpgsqlConnection(_database.ConnectionString);
-        return await connection.ExecuteScalarAsync<long>(sql);
     }
 
     // Returns when Redis is told a further one: all that was recorded before this was called may lie below it.
@@ -334,40 +263,4 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
             position => position is not null
                 && long.Parse(position.Split(' ')[0], CultureInfo.InvariantCulture) > last);
     }
-
-    private async Task<bool> IsDegradedAsync()
-    {
-        using var answer = await _client.GetAsync("/v1/features/customer/c0");
-        return answer.IsSuccessStatusCode
-            && (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("degraded").GetBoolean();
-    }
-
-    // A loss that was not noticed yet is not over.
-    private async Task<bool> IsWholeAsync() =>
-        await _store.Services.GetRequiredService<RedisEpoch>().TryReadAsync() is { } epoch
-        && Active.Epoch == epoch
-        && !await IsDegradedAsync();
-
-    /// <returns>The generation that serves.</returns>
-    private async Task<int> EqualsExpectedAsync()
-    {
-        await RecordedAsync();
-        await Eventually.BeTrueAsync(IsWholeAsync);
-        Assert.True(_expected.Count > 15);
-        await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration);
-        var active = StatesIn(redis);
-        foreach (var (entity, state) in _expected)
-        {
-            Assert.Equal(state.Fields(), (await active.ReadStoredAsync(entity, default)).Fields());
-        }
-
-        return active.Generation;
-    }
-
-    // By a connection of the test: the service's does not wait longer than a second.
-    private RedisFeatureStore StatesIn(IConnectionMultiplexer redis) =>
-        new(redis.GetDatabase(), ShopFeatures.Set, "feature-store", Active.Number, TimeProvider.System);
-
-    private async Task<uint> ErrorsAsync() => (await _store.Services.GetRequiredService<Broker>()
-        .ReadQueueAsync("feature-store-interactions-recorded_error", default))?.Messages ?? 0;
 }

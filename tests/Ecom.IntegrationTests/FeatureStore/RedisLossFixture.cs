@@ -1,0 +1,139 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Dapper;
+using Ecom.Contracts.Behaviour;
+using Ecom.FeatureStore;
+using Ecom.FeatureStore.Definitions;
+using Ecom.Features;
+using Ecom.Features.Online;
+using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Online;
+using Ecom.ServiceDefaults.Storage;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using MassTransit;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using StackExchange.Redis;
+using Xunit;
+
+namespace Ecom.IntegrationTests.FeatureStore;
+
+/// <summary>The feature store on a Redis of its own, a stream of events, and the states that must come of it.</summary>
+public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+{
+    private readonly Dictionary<EntityKey, EntityState> _expected = [];
+    private string _redis = null!;
+    private int _sent;
+
+    protected static DateTimeOffset Now { get; } = TimeProvider.System.GetUtcNow();
+
+    protected TestDatabase Database { get; private set; } = null!;
+
+    protected ServiceHost Store { get; private set; } = null!;
+
+    protected HttpClient Client { get; private set; } = null!;
+
+    protected Generation Active => Store.Services.GetRequiredService<Generations>().Active;
+
+    public async Task InitializeAsync()
+    {
+        _redis = await StartRedisAsync(backends);
+        Database = await backends.CreateDatabaseAsync("feature_store");
+        await StartAsync();
+    }
+
+    public async Task DisposeAsync()
+    {
+        Client.Dispose();
+        await Store.DisposeAsync();
+    }
+
+    /// <returns>StackExchange.Redis configuration.</returns>
+    protected abstract Task<string> StartRedisAsync(Backends backends);
+
+    protected async Task StartAsync()
+    {
+        Store = await ServiceHost.StartAsync(
+            builder => builder.AddFeatureStore(),
+            app => app.MapFeatureStore(),
+            new Dictionary<string, string?>
+            {
+                ["ConnectionStrings:Postgres"] = Database.ConnectionString,
+                ["ConnectionStrings:Redis"] = _redis + ",connectTimeout=1000,asyncTimeout=1000",
+                ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+            });
+        Client = Store.CreateClient(Scopes.Admin);
+    }
+
+    protected async Task PublishAsync(int count)
+    {
+        var bus = Store.Services.GetRequiredService<IBus>();
+        for (var i = 0; i < count; i++)
+        {
+            var (n, id) = (_sent++, Guid.NewGuid());
+            var message = new InteractionsRecorded
+            {
+                Interactions = [.. Enumerable.Range(0, 3).Select(j => ShopMessages.Viewed(
+                    Now.AddMinutes(-n - (60 * j)), $"c{n % 4}", $"p{(n + j) % 5}", session: $"s{n % 7}"))],
+            };
+            foreach (var delta in ShopFeatures.Set.Fold(id, ShopEvents.From(message)))
+            {
+                _expected.TryAdd(delta.Entity, new EntityState(ShopFeatures.Set, delta.Entity.Kind));
+                _expected[delta.Entity].Apply(delta);
+            }
+
+            // Every message comes twice.
+            await bus.Publish(message, publish => publish.MessageId = id);
+            await bus.Publish(message, publish => publish.MessageId = id);
+            await Task.Delay(10);
+        }
+    }
+
+    protected Task RecordedAsync() => Eventually.ReadAsync(CountEventsAsync, count => count == _sent * 3L);
+
+    protected Task<long> CountEventsAsync() => ScalarAsync("select count(*) from shop_events");
+
+    protected async Task<long> ScalarAsync(string sql)
+    {
+        await using var connection = new NpgsqlConnection(Database.ConnectionString);
+        return await connection.ExecuteScalarAsync<long>(sql);
+    }
+
+    protected async Task<bool> IsDegradedAsync()
+    {
+        using var answer = await Client.GetAsync("/v1/features/customer/c0");
+        return answer.IsSuccessStatusCode
+            && (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("degraded").GetBoolean();
+    }
+
+    // A loss that was not noticed yet is not over.
+    protected async Task<bool> IsWholeAsync() =>
+        await Store.Services.GetRequiredService<RedisEpoch>().TryReadAsync() is { } epoch
+        && Active.Epoch == epoch
+        && !await IsDegradedAsync();
+
+    /// <returns>The generation that serves.</returns>
+    protected async Task<int> EqualsExpectedAsync()
+    {
+        await RecordedAsync();
+        await Eventually.BeTrueAsync(IsWholeAsync);
+        Assert.True(_expected.Count > 15);
+        await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis);
+        var active = StatesIn(redis);
+        foreach (var (entity, state) in _expected)
+        {
+            Assert.Equal(state.Fields(), (await active.ReadStoredAsync(entity, default)).Fields());
+        }
+
+        return active.Generation;
+    }
+
+    // By a connection of the test: the service's does not wait longer than a second.
+    protected RedisFeatureStore StatesIn(IConnectionMultiplexer redis) =>
+        new(redis.GetDatabase(), ShopFeatures.Set, "feature-store", Active.Number, TimeProvider.System);
+
+    protected async Task<uint> ErrorsAsync() => (await Store.Services.GetRequiredService<Broker>()
+        .ReadQueueAsync("feature-store-interactions-recorded_error", default))?.Messages ?? 0;
+}
