@@ -1,4 +1,5 @@
 using Ecom.Recommendation.Lists;
+using Ecom.ServiceDefaults.Storage;
 using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.Extensions.Options;
 using StackExchange.Redis;
@@ -15,6 +16,7 @@ namespace Ecom.Recommendation.Storage;
 /// </remarks>
 internal sealed partial class ListStore(
     IConnectionMultiplexer redis,
+    RedisEpoch epochs,
     IOptions<RecommendationOptions> options,
     TimeProvider clock,
     ILogger<ListStore> logger)
@@ -105,7 +107,7 @@ internal sealed partial class ListStore(
     {
         using var span = RedisSpans.Start("SCAN and UNLINK");
         string[] patterns = [$"recommendation:list:{generation}:*", $"recommendation:similar:{generation}:*"];
-        foreach (var server in redis.GetServers().Where(server => !server.IsReplica))
+        foreach (var server in await epochs.FindServersAsync())
         {
             foreach (var pattern in patterns)
             {

@@ -59,6 +59,11 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
     /// <summary>The epoch now; null while Redis, or a primary of its cluster, cannot be reached.</summary>
     public async Task<string?> TryReadAsync() => (await TryReadPrimariesAsync())?.Epoch;
 
+    /// <summary>The servers that hold all keys now. The client also counts a dead primary that was replaced.</summary>
+    /// <exception cref="RedisException">Redis, or a primary of its cluster, cannot be reached.</exception>
+    public async Task<IEnumerable<IServer>> FindServersAsync() =>
+        (await ReadPrimariesAsync()).Primaries.Select(primary => primary.Server);
+
     /// <summary>Whether the slots were divided in the same way in two epochs; always so without a cluster.</summary>
     internal static bool HaveSameSlots(string one, string other) =>
         one.Split('/').ElementAtOrDefault(2) == other.Split('/').ElementAtOrDefault(2);
