@@ -1,11 +1,13 @@
 using Ecom.Features;
 using Ecom.Features.Online;
+using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.FeatureStore.Storage;
 
 /// <summary>Writes and compares generations while events are being written.</summary>
-internal sealed class GenerationWriter(NpgsqlDataSource database, EventRecorder recorder, OnlineFeatures online)
+internal sealed class GenerationWriter(
+    NpgsqlDataSource database, EventRecorder recorder, OnlineFeatures online, RedisEpoch epochs)
 {
     // Whoever reads meanwhile waits behind so many.
     private const int EntitiesAtOnce = 500;
@@ -35,6 +37,6 @@ internal sealed class GenerationWriter(NpgsqlDataSource database, EventRecorder 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await WriterLock.HoldAsync(connection, cancellation);
-        return await online.CompareAsync(active, building, limit, cancellation);
+        return await online.CompareAsync(await epochs.FindServersAsync(), active, building, limit, cancellation);
     }
 }

@@ -1,12 +1,13 @@
 using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
+using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
 /// <summary>Writes and compares generations while events and decisions are being written.</summary>
-internal sealed class GenerationWriter(NpgsqlDataSource database, OnlineFeatures online)
+internal sealed class GenerationWriter(NpgsqlDataSource database, OnlineFeatures online, RedisEpoch epochs)
 {
     /// <summary>Waits until every writer under way when this was called has ended.</summary>
     public async Task AwaitWritersAsync(CancellationToken cancellation)
@@ -43,6 +44,6 @@ internal sealed class GenerationWriter(NpgsqlDataSource database, OnlineFeatures
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await Locks.HoldErasureAsync(connection, cancellation);
-        return await online.CompareAsync(active, building, limit, cancellation);
+        return await online.CompareAsync(await epochs.FindServersAsync(), active, building, limit, cancellation);
     }
 }

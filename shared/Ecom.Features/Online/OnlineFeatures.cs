@@ -84,21 +84,19 @@ public sealed class OnlineFeatures(
 
     /// <summary>Compares the stored states of two generations, bit for bit. Nobody may write meanwhile.</summary>
     /// <remarks>What no read can reach any more does not count: it may have expired in one of them.</remarks>
+    /// <param name="primaries">The servers that hold all keys.</param>
     /// <param name="one">A generation.</param>
     /// <param name="other">Another one.</param>
     /// <param name="limit">How many entities of each are looked at, in no stated order.</param>
     /// <param name="cancellation">Ends it.</param>
     /// <returns>How many entities were compared, and which ones differed.</returns>
     public async Task<(int Compared, IReadOnlyList<EntityKey> Differing)> CompareAsync(
-        int one, int other, int limit, CancellationToken cancellation)
+        IEnumerable<IServer> primaries, int one, int other, int limit, CancellationToken cancellation)
     {
         var entities = new HashSet<EntityKey>();
         foreach (var generation in new[] { one, other })
         {
-            await foreach (var entity in EntitiesAsync(generation).Take(limit).WithCancellation(cancellation))
-            {
-                entities.Add(entity);
-            }
+            entities.UnionWith(await EntitiesAsync(primaries, generation).Take(limit).ToListAsync(cancellation));
         }
 
         var differing = new List<EntityKey>();
@@ -126,10 +124,12 @@ public sealed class OnlineFeatures(
 
     private string Begin(int generation) => string.Create(CultureInfo.InvariantCulture, $"{prefix}:g{generation}:{{");
 
-    private async IAsyncEnumerable<EntityKey> EntitiesAsync(int generation)
+    private async IAsyncEnumerable<EntityKey> EntitiesAsync(IEnumerable<IServer> primaries, int generation)
     {
         var begin = Begin(generation).Length;
-        await foreach (var key in KeysAsync(generation))
+        var keys = primaries.ToAsyncEnumerable().SelectMany(
+            primary => primary.KeysAsync(redis.GetDatabase().Database, $"{Begin(generation)}*", PageSize));
+        await foreach (var key in keys)
         {
             var name = key.ToString();
             if (name.EndsWith(AppliedSuffix, StringComparison.Ordinal) && name[^(AppliedSuffix.Length + 1)] == '}')
@@ -140,18 +140,6 @@ public sealed class OnlineFeatures(
             var colon = name.IndexOf(':', begin);
             yield return new EntityKey(
                 Enum.Parse<EntityKind>(name[begin..colon], ignoreCase: true), name[(colon + 1)..^1]);
-        }
-    }
-
-    private async IAsyncEnumerable<RedisKey> KeysAsync(int generation)
-    {
-        foreach (var server in redis.GetServers().Where(server => !server.IsReplica))
-        {
-            var keys = server.KeysAsync(redis.GetDatabase().Database, $"{Begin(generation)}*", PageSize);
-            await foreach (var key in keys)
-            {
-                yield return key;
-            }
         }
     }
 }

@@ -1,4 +1,5 @@
 using Ecom.ServiceDefaults.Jobs;
+using Ecom.ServiceDefaults.Storage;
 using Microsoft.Extensions.Logging;
 using StackExchange.Redis;
 
@@ -11,6 +12,7 @@ namespace Ecom.ServiceDefaults.Online;
 internal sealed class GenerationDropJob(
     Generations generations,
     IConnectionMultiplexer redis,
+    RedisEpoch epochs,
     ServiceIdentity identity,
     Leases leases,
     ILogger<GenerationDropJob> logger) : LeasedJob("drop-generations", TimeSpan.FromSeconds(2), leases, logger)
@@ -21,7 +23,7 @@ internal sealed class GenerationDropJob(
     {
         foreach (var retired in generations.Retired.Where(one => one.AgeSeconds >= RebuildJob.Delay.TotalSeconds))
         {
-            foreach (var primary in redis.GetServers().Where(server => !server.IsReplica))
+            foreach (var primary in await epochs.FindServersAsync())
             {
                 await DeleteAsync(primary, $"{identity.Name}:g{retired.Number}:*", cancellation);
             }

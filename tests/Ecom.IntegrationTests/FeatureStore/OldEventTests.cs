@@ -1,6 +1,7 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Features;
 using Ecom.Features.Online;
+using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -26,7 +27,8 @@ public sealed class OldEventTests(FeatureStoreFixture fixture) : IClassFixture<F
 
         // Generation 98 has all of the view, and 99 nothing.
         await online.InGeneration(98).ApplyAsync(online.Set.Fold(Guid.NewGuid(), ShopEvents.From(viewed)), default);
-        var (compared, differing) = await online.CompareAsync(98, 99, limit: 100, default);
+        var primaries = await fixture.First.Services.GetRequiredService<RedisEpoch>().FindServersAsync();
+        var (compared, differing) = await online.CompareAsync(primaries, 98, 99, limit: 100, default);
         Assert.Equal(3, compared);
         Assert.Equal([new EntityKey(EntityKind.Customer, "c-old")], differing);
     }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -47,6 +48,12 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
         await underWay;
         Assert.Equal(1, await EqualsExpectedAsync());
         Assert.Equal(0u, await ErrorsAsync());
+
+        // The client still knows the dead primary: neither comparing nor deleting may wait for it.
+        var generations = Store.Services.GetRequiredService<Generations>();
+        await generations.BeginAsync(Active.Definitions, await EpochAsync(), verify: 100, default);
+        await Eventually.ReadAsync(() => generations.ListAsync(default), all => all[^1].State == "dropped");
+        Assert.True(Active is { Number: 2, Compared: > 15, Differing: 0 });
     }
 
     [Fact]
