@@ -1,4 +1,4 @@
-using Npgsql;
+using System.Diagnostics;
 
 namespace Ecom.ServiceDefaults.Jobs;
 
@@ -6,72 +6,45 @@ namespace Ecom.ServiceDefaults.Jobs;
 public sealed class Lease : IAsyncDisposable
 {
     private readonly Leases _leases;
-    private readonly string _name;
-    private readonly TimeSpan _duration;
-    private readonly CancellationTokenSource _lost = new();
-    private readonly CancellationTokenSource _stopped = new();
-    private readonly Task _renewal;
 
-    internal Lease(Leases leases, string name, TimeSpan duration)
+    // Not disposed: a renewal that is under way may still reach it. Its timer ends when it is cancelled.
+    private readonly CancellationTokenSource _lost = new();
+    private long _askedAt;
+
+    internal Lease(Leases leases, string name, TimeSpan duration, long askedAt)
     {
-        _leases = leases;
-        _name = name;
-        _duration = duration;
-        _renewal = RenewAsync();
+        (_leases, Name, Duration) = (leases, name, duration);
+        Extend(askedAt);
     }
 
-    /// <summary>Cancelled when the lease was lost: stop, another replica may be at work.</summary>
+    /// <summary>
+    /// Cancelled when the lease was lost or not renewed in time: stop, another replica may be at work.
+    /// </summary>
     public CancellationToken Lost => _lost.Token;
+
+    internal string Name { get; }
+
+    internal TimeSpan Duration { get; }
+
+    /// <summary>By the clock too: in a process that was suspended, a job may wake before the timer does.</summary>
+    internal bool IsHeld => !_lost.IsCancellationRequested && Left > TimeSpan.Zero;
+
+    // The last sixth is for the work to stop before another replica may begin.
+    private TimeSpan Left => (Duration * 5 / 6) - Stopwatch.GetElapsedTime(Volatile.Read(ref _askedAt));
 
     /// <summary>Gives the lease back.</summary>
     public async ValueTask DisposeAsync()
     {
-        await _stopped.CancelAsync();
-        await _renewal;
-        try
-        {
-            await _leases.ReleaseAsync(_name);
-        }
-        catch (NpgsqlException)
-        {
-            // The database is down: the lease expires by itself.
-        }
-
-        _lost.Dispose();
-        _stopped.Dispose();
+        await _leases.ReleaseAsync(this);
+        await _lost.CancelAsync();
     }
 
-    private async Task RenewAsync()
+    /// <summary>Counts its time from when the database was asked for it: the row cannot expire earlier.</summary>
+    internal void Extend(long askedAt)
     {
-        using var timer = new PeriodicTimer(_duration / 3);
-        var misses = 0;
-        try
-        {
-            while (await timer.WaitForNextTickAsync(_stopped.Token))
-            {
-                misses = await TryRenewAsync() ? 0 : misses + 1;
-                if (misses >= 2)
-                {
-                    await _lost.CancelAsync();
-                    return;
-                }
-            }
-        }
-        catch (OperationCanceledException)
-        {
-            // Disposed.
-        }
+        Volatile.Write(ref _askedAt, askedAt);
+        _lost.CancelAfter(TimeSpan.FromTicks(Math.Max(0, Left.Ticks)));
     }
 
-    private async Task<bool> TryRenewAsync()
-    {
-        try
-        {
-            return await _leases.TryHoldAsync(_name, _duration, _stopped.Token);
-        }
-        catch (NpgsqlException)
-        {
-            return false;
-        }
-    }
+    internal void Lose() => _ = _lost.CancelAsync();
 }

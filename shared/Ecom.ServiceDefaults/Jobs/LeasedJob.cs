@@ -9,6 +9,9 @@ namespace Ecom.ServiceDefaults.Jobs;
 /// <summary>
 /// Work that one replica at a time looks for at an interval; when it fails or dies, it or another replica continues.
 /// </summary>
+/// <remarks>
+/// A job that looks more often than a lease lasts keeps it between its looks, until it fails or the service stops.
+/// </remarks>
 /// <param name="name">Name of the lease.</param>
 /// <param name="interval">Time between looks.</param>
 /// <param name="leases">The service's leases.</param>
@@ -16,11 +19,15 @@ namespace Ecom.ServiceDefaults.Jobs;
 public abstract partial class LeasedJob(string name, TimeSpan interval, Leases leases, ILogger logger)
     : BackgroundService
 {
-    private static readonly TimeSpan _leaseDuration = TimeSpan.FromSeconds(15);
+    /// <summary>How long the job of a replica that died waits for another one, at most.</summary>
+    internal static readonly TimeSpan LeaseDuration = TimeSpan.FromSeconds(15);
+
     private static readonly ActivitySource _source = new("Ecom.Jobs");
     private static readonly Meter _meter = new("Ecom.Jobs");
     private static readonly Histogram<double> _duration = _meter.CreateHistogram<double>(
         "ecom.jobs.duration", "s", "What a job did at one of its looks, if only to find nothing.");
+
+    private Lease? _lease;
 
     /// <summary>
     /// Does what is due, resumable: it can be cancelled at any time and is called again at the next interval.
@@ -44,10 +51,12 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {
-                return;
+                break;
             }
             catch (Exception error)
             {
+                // What fails here may work on another replica.
+                await GiveBackAsync();
                 if (outage.IsNews(error))
                 {
                     Report(error);
@@ -55,6 +64,8 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
             }
         }
         while (await WaitAsync(timer, stoppingToken));
+
+        await GiveBackAsync();
     }
 
     // A job that finds nothing to do has no span: one is made for the failure, and gives the log line its trace.
@@ -80,8 +91,13 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
 
     private async Task RunIfFreeAsync(CancellationToken stopping)
     {
-        await using var lease = await leases.TryAcquireAsync(name, _leaseDuration, stopping);
-        if (lease is null)
+        if (_lease is not { IsHeld: true })
+        {
+            await GiveBackAsync();
+            _lease = await leases.TryAcquireAsync(name, LeaseDuration, stopping);
+        }
+
+        if (_lease is not { IsHeld: true } lease)
         {
             return;
         }
@@ -91,6 +107,19 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
         await RunAsync(both.Token);
         _duration.Record(
             Stopwatch.GetElapsedTime(began).TotalSeconds, new KeyValuePair<string, object?>("ecom.job.name", name));
+        if (interval >= LeaseDuration)
+        {
+            await GiveBackAsync();
+        }
+    }
+
+    private async Task GiveBackAsync()
+    {
+        if (_lease is { } lease)
+        {
+            _lease = null;
+            await lease.DisposeAsync();
+        }
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Job {Job} failed, trying again")]

@@ -1,30 +1,128 @@
+using System.Diagnostics;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.ServiceDefaults.Jobs;
 
 /// <summary>Rows that let one replica do a job and another take over when it dies: table <c>leases</c>.</summary>
+/// <remarks>One statement renews all that a replica holds of one duration, three times in that duration.</remarks>
 public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
 {
+    private readonly Lock _changing = new();
+    private readonly List<Lease> _held = [];
+    private readonly HashSet<TimeSpan> _renewed = [];
+
     /// <summary>Takes the lease if it is free or its holder let it expire. The database's clock decides.</summary>
     /// <returns>Null when another replica holds it.</returns>
-    public async Task<Lease?> TryAcquireAsync(string name, TimeSpan duration, CancellationToken cancellation) =>
-        await TryHoldAsync(name, duration, cancellation) ? new Lease(this, name, duration) : null;
-
-    internal async Task<bool> TryHoldAsync(string name, TimeSpan duration, CancellationToken cancellation)
+    public async Task<Lease?> TryAcquireAsync(string name, TimeSpan duration, CancellationToken cancellation)
     {
+        // The first condition keeps a replica that waits from locking the row, which is a write, at each look.
         const string Sql = """
             insert into leases (name, owner, expires_at)
-            values (@name, @Owner, now() + @duration)
+            select @name, @Owner, now() + @duration
+            where not exists (select from leases where name = @name and owner <> @Owner and expires_at >= now())
             on conflict (name) do update
             set owner = excluded.owner, expires_at = excluded.expires_at
             where leases.owner = excluded.owner or leases.expires_at < now()
+            returning name
             """;
+
+        var askedAt = Stopwatch.GetTimestamp();
+        if (await WriteAsync(Sql, new { name, Owner = identity.Instance, duration }, cancellation) is [])
+        {
+            return null;
+        }
+
+        var lease = new Lease(this, name, duration, askedAt);
+        lock (_changing)
+        {
+            _held.Add(lease);
+            if (_renewed.Add(duration))
+            {
+                _ = KeepRenewingAsync(duration);
+            }
+        }
+
+        return lease;
+    }
+
+    /// <summary>Renews the leases of a duration; those that are no longer this replica's are lost.</summary>
+    internal async Task RenewAsync(TimeSpan duration)
+    {
+        const string Sql = """
+            update leases set expires_at = now() + @duration where name = any(@names) and owner = @Owner returning name
+            """;
+
+        Lease[] held;
+        lock (_changing)
+        {
+            held = [.. _held.Where(lease => lease.Duration == duration && lease.IsHeld)];
+        }
+
+        var names = Array.ConvertAll(held, lease => lease.Name);
+        var askedAt = Stopwatch.GetTimestamp();
+        using var patience = new CancellationTokenSource(duration / 3);
+        var kept = await WriteAsync(Sql, new { names, Owner = identity.Instance, duration }, patience.Token);
+        foreach (var lease in held)
+        {
+            if (kept.Contains(lease.Name))
+            {
+                lease.Extend(askedAt);
+            }
+            else
+            {
+                lease.Lose();
+            }
+        }
+    }
+
+    internal async Task ReleaseAsync(Lease lease)
+    {
+        const string Sql = "delete from leases where name = @Name and owner = @Owner";
+
+        lock (_changing)
+        {
+            // One that is lost belongs to another replica, or is about to expire.
+            if (!_held.Remove(lease) || !lease.IsHeld)
+            {
+                return;
+            }
+        }
 
         try
         {
-            return await database.ExecuteAsync(
-                Sql, new { name, Owner = identity.Instance, duration }, cancellation) == 1;
+            await database.ExecuteAsync(Sql, new { lease.Name, Owner = identity.Instance }, CancellationToken.None);
+        }
+        catch (NpgsqlException)
+        {
+            // The database is down: the lease expires by itself.
+        }
+    }
+
+    private async Task KeepRenewingAsync(TimeSpan duration)
+    {
+        using var timer = new PeriodicTimer(duration / 3);
+        while (await timer.WaitForNextTickAsync() && GoesOn(duration))
+        {
+            // Leases that are not renewed run out, and their holders report what is wrong with the database.
+            await RenewAsync(duration).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    // Renewing ends with the last lease of a duration, and begins again with the next.
+    private bool GoesOn(TimeSpan duration)
+    {
+        lock (_changing)
+        {
+            return _held.Exists(lease => lease.Duration == duration) || !_renewed.Remove(duration);
+        }
+    }
+
+    private async Task<List<string>> WriteAsync(string sql, object arguments, CancellationToken cancellation)
+    {
+        try
+        {
+            return await database.QueryAsync<string>(sql, arguments, cancellation);
         }
         catch (PostgresException error) when (PostgresFault.IsReadOnly(error))
         {
@@ -32,13 +130,5 @@ public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
             database.Clear();
             throw;
         }
-    }
-
-    internal async Task ReleaseAsync(string name)
-    {
-        await database.ExecuteAsync(
-            "delete from leases where name = @name and owner = @Owner",
-            new { name, Owner = identity.Instance },
-            CancellationToken.None);
     }
 }

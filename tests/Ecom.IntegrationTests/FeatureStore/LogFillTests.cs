@@ -47,15 +47,12 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
         await RebuiltAsync(client);
         var first = await client.GetFromJsonAsync<JsonElement>("/v1/features/customer/late");
         // Nothing is made again before it was seen to be degraded.
-        await using var connection = new NpgsqlConnection(database.ConnectionString);
-        await Eventually.BeTrueAsync(async () => await connection.ExecuteAsync(
-            "insert into leases (name, owner, expires_at) values ('rebuild', 'test', 'infinity') "
-                + "on conflict do nothing") == 1);
+        var paused = await PausedJob.BeginAsync(store, "rebuild");
         await FillAsync(client);
         await Eventually.ReadAsync(
             () => client.GetFromJsonAsync<JsonElement>("/v1/features/customer/late"),
             during => during.GetProperty("degraded").GetBoolean());
-        await connection.ExecuteAsync("delete from leases where name = 'rebuild'");
+        await paused.EndAsync();
         await RebuiltAsync(client);
         var second = await client.GetFromJsonAsync<JsonElement>("/v1/features/customer/late");
         await ForgetMessagesAsync(database, redis);
@@ -68,6 +65,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(3, Value(second, "customer_views_30d"));
         Assert.Equal(1, Value(third, "customer_orders_30d"));
         Assert.Equal(3, Value(third, "customer_views_30d"));
+        await using var connection = new NpgsqlConnection(database.ConnectionString);
         Assert.Equal(5, await connection.ExecuteScalarAsync<long>("select count(*) from shop_events"));
         Assert.Contains(
             "feature-store-order-placed", await connection.QueryAsync<string>("select endpoint from inbox"));

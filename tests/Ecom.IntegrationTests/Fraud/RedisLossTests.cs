@@ -86,12 +86,10 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         Assert.True(before.Count > 10, $"{before.Count} states are too few to mean anything.");
 
         // Nothing is made again before a decision was seen that tells of the loss.
-        await Eventually.BeTrueAsync(async () => await ExecuteAsync(
-            "insert into leases (name, owner, expires_at) values ('rebuild', 'test', 'infinity') "
-                + "on conflict do nothing") == 1);
+        var paused = await PausedJob.BeginAsync(_fraud, "rebuild");
         await FlushAsync();
         var meanwhile = await AssessAsync("meanwhile", "m", "d-m");
-        await ExecuteAsync("delete from leases where name = 'rebuild'");
+        await paused.EndAsync();
         Assert.True(meanwhile.Degraded);
         Assert.True((await _client.GetFromJsonAsync<DecisionResponse>("/v1/decisions/meanwhile", _json))!.Degraded);
 

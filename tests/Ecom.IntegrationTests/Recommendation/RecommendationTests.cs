@@ -13,7 +13,6 @@ using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
-using Npgsql;
 using StackExchange.Redis;
 using Xunit;
 
@@ -197,9 +196,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         Assert.False(before.Degraded);
 
         // The lists are not made again before an answer was seen that tells of the loss.
-        await Eventually.BeTrueAsync(async () => await ExecuteAsync(
-            "insert into leases (name, owner, expires_at) values ('refresh', 'test', 'infinity') "
-                + "on conflict do nothing") == 1);
+        var paused = await PausedJob.BeginAsync(Service, "refresh");
         await using (var redis = await ConnectionMultiplexer.ConnectAsync(
             _configuration["ConnectionStrings:Redis"] + ",allowAdmin=true"))
         {
@@ -207,7 +204,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         }
 
         await AskAsync("customerId=ann&count=2", a => a.Degraded);
-        await ExecuteAsync("delete from leases where name = 'refresh'");
+        await paused.EndAsync();
         var after = await AskAsync("customerId=ann&count=2", a => !a.Degraded && a.Model is { Generation: 2 });
         Assert.Equal(before.Items, after.Items);
     }
@@ -275,12 +272,6 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
                 ? null
                 : await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<Answer>();
         }
-    }
-
-    private async Task<int> ExecuteAsync(string sql)
-    {
-        await using var command = Service.Services.GetRequiredService<NpgsqlDataSource>().CreateCommand(sql);
-        return await command.ExecuteNonQueryAsync();
     }
 
     private async Task TellCatalogueAsync(params string[] products)

@@ -1,0 +1,130 @@
+using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Jobs;
+using Ecom.ServiceDefaults.Storage;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.Logging.Abstractions;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Replicas;
+
+/// <summary>When leases are written, kept, given back and lost.</summary>
+public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+{
+    private static readonly TimeSpan _often = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan _short = TimeSpan.FromSeconds(6);
+    private NpgsqlDataSource _database = null!;
+    private Leases _leases = null!;
+
+    public async Task InitializeAsync()
+    {
+        _database = NpgsqlDataSource.Create((await backends.CreateDatabaseAsync("profiling")).ConnectionString);
+        _leases = Replica();
+    }
+
+    public async Task DisposeAsync() => await _database.DisposeAsync();
+
+    [Fact]
+    public async Task A_job_that_looks_often_keeps_its_lease_until_it_stops()
+    {
+        var versions = new HashSet<string?>();
+        using var job = new Counting(_leases, _often, async () => versions.Add(await ReadAsync<string>("xmin::text")));
+
+        await job.StartAsync(default);
+        await job.RanAsync(20);
+        await job.StopAsync(default);
+
+        // A slow machine may reach a renewal.
+        Assert.InRange(versions.Count, 1, 3);
+        Assert.DoesNotContain(null, versions);
+        Assert.Equal(0, await ReadAsync<long>("count(*)"));
+    }
+
+    [Theory]
+    [InlineData(3_600, false)]
+    [InlineData(14, true)]
+    public async Task A_job_that_looks_seldom_or_fails_gives_its_lease_back(int seconds, bool fails)
+    {
+        using var job = new Counting(
+            _leases,
+            TimeSpan.FromSeconds(seconds),
+            () => fails ? Task.FromException(new IOException("Away.")) : Task.CompletedTask);
+
+        await job.StartAsync(default);
+        await job.RanAsync(1);
+
+        await Eventually.BeTrueAsync(async () => await ReadAsync<long>("count(*)") == 0);
+        await job.StopAsync(default);
+    }
+
+    [Fact]
+    public async Task A_job_whose_lease_is_lost_rests_until_it_has_it_again()
+    {
+        using var job = new Counting(_leases, _often, () => Task.CompletedTask);
+        await job.StartAsync(default);
+        await job.RanAsync(1);
+
+        await _database.ExecuteAsync("update leases set owner = 'other', expires_at = 'infinity'", null, default);
+        await _leases.RenewAsync(LeasedJob.LeaseDuration);
+        var before = job.Runs;
+        await Task.Delay(500);
+
+        Assert.InRange(job.Runs, before, before + 1);
+        Assert.Equal("other", await ReadAsync<string>("owner"));
+        await _database.ExecuteAsync("update leases set expires_at = now()", null, default);
+        await job.RanAsync(before + 5);
+        await job.StopAsync(default);
+    }
+
+    [Fact]
+    public async Task One_statement_renews_all_leases_and_a_replica_that_waits_writes_nothing()
+    {
+        await using var first = await _leases.TryAcquireAsync("first", _short, default);
+        await using var second = await _leases.TryAcquireAsync("second", _short, default);
+
+        await Task.Delay(_short);
+
+        Assert.Null(await Replica().TryAcquireAsync("first", _short, default));
+        Assert.Equal((true, true), (first!.IsHeld, second!.IsHeld));
+        Assert.Equal(1, await ReadAsync<long>("count(distinct expires_at)"));
+        await Eventually.BeTrueAsync(async () => await Replica().TryAcquireAsync("first", _short, default) is null
+            && await ReadAsync<bool>("bool_and(xmax::text = '0')"));
+    }
+
+    [Fact]
+    public async Task A_lease_whose_renewal_hangs_is_lost_before_its_row_expires()
+    {
+        await using var lease = await _leases.TryAcquireAsync("stuck", _short, default);
+        await using var connection = await _database.OpenConnectionAsync();
+        await using var transaction = await connection.BeginTransactionAsync();
+        var left = await connection.ExecuteScalarAsync<TimeSpan>(
+            "select expires_at - clock_timestamp() from leases for update", null, default);
+
+        await Task.Delay(left - (_short / 12));
+
+        Assert.False(lease!.IsHeld);
+        await Eventually.BeTrueAsync(() => Task.FromResult(lease.Lost.IsCancellationRequested));
+    }
+
+    private Leases Replica() => new(_database, new ServiceIdentity("profiling"));
+
+    private Task<T?> ReadAsync<T>(string value) =>
+        _database.ExecuteScalarAsync<T>($"select {value} from leases", null, default);
+
+    private sealed class Counting(Leases leases, TimeSpan interval, Func<Task> work)
+        : LeasedJob("counting", interval, leases, NullLogger.Instance)
+    {
+        private int _runs;
+
+        public int Runs => Volatile.Read(ref _runs);
+
+        public Task RanAsync(int times) => Eventually.BeTrueAsync(() => Task.FromResult(Runs >= times));
+
+        protected override Task RunAsync(CancellationToken cancellation)
+        {
+            Interlocked.Increment(ref _runs);
+            return work();
+        }
+    }
+}
