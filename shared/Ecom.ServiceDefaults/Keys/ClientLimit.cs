@@ -1,22 +1,23 @@
+using System.Collections.Concurrent;
 using System.Globalization;
+using System.Security.Claims;
 using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.ServiceDefaults.Keys;
 
 /// <summary>Refuses the requests of a key beyond its number a second.</summary>
 /// <remarks>
-/// The middleware of ASP.NET Core is not used, because it never ends its limiters: their timers keep a stopped service
-/// in memory, which adds up in a process that starts many.
+/// A request fills its bucket for the time that went by. The middleware of ASP.NET Core does that with a timer, which
+/// wakes an idle service ten times a second and keeps a stopped one in memory.
 /// </remarks>
-internal sealed class ClientLimit(VisitorLimit visitors) : IDisposable
+internal sealed class ClientLimit(VisitorLimit visitors, IOptions<ApiKeyOptions> options)
 {
     private const int PortionsPerSecond = 10;
 
-    private readonly PartitionedRateLimiter<HttpContext> _limiter =
-        PartitionedRateLimiter.Create<HttpContext, string>(LimitOfClient);
+    // As many as the key file has had clients and rates.
+    private readonly ConcurrentDictionary<(string Client, int Rate), TokenBucketRateLimiter> _buckets = [];
 
     /// <summary>Goes on with a request, or refuses it.</summary>
     public Task PassAsync(HttpContext context, RequestDelegate next)
@@ -26,11 +27,8 @@ internal sealed class ClientLimit(VisitorLimit visitors) : IDisposable
             return RefuseAsync(context, "This address has sent too many requests with a public key.");
         }
 
-        using var lease = _limiter.AttemptAcquire(context);
-        return lease.IsAcquired ? next(context) : RefuseAsync(context, "This key's rate limit is used up.");
+        return Allows(context.User) ? next(context) : RefuseAsync(context, "This key's rate limit is used up.");
     }
-
-    public void Dispose() => _limiter.Dispose();
 
     /// <summary>A bucket for one second's requests, filled again in some portions a second.</summary>
     internal static TokenBucketRateLimiterOptions LimitOf(int requestsPerSecond)
@@ -42,6 +40,7 @@ internal sealed class ClientLimit(VisitorLimit visitors) : IDisposable
             TokensPerPeriod = tokens,
             ReplenishmentPeriod = TimeSpan.FromSeconds((double)tokens / requestsPerSecond),
             QueueLimit = 0,
+            AutoReplenishment = false,
         };
     }
 
@@ -54,21 +53,19 @@ internal sealed class ClientLimit(VisitorLimit visitors) : IDisposable
             statusCode: StatusCodes.Status429TooManyRequests).ExecuteAsync(context);
     }
 
-    private static RateLimitPartition<string> LimitOfClient(HttpContext context)
+    private bool Allows(ClaimsPrincipal user)
     {
-        var user = context.User;
         if (user.Identity?.Name is not { } client)
         {
-            return RateLimitPartition.GetNoLimiter("anonymous");
+            return true;
         }
 
-        return RateLimitPartition.GetTokenBucketLimiter(client, _ =>
-        {
-            var options = context.RequestServices.GetRequiredService<IOptions<ApiKeyOptions>>().Value;
-            var rate = user.FindFirst(ApiKeyHandler.RateClaim) is { } claim
-                ? int.Parse(claim.Value, CultureInfo.InvariantCulture)
-                : options.DefaultRequestsPerSecond;
-            return LimitOf(rate);
-        });
+        var rate = user.FindFirst(ApiKeyHandler.RateClaim) is { } claim
+            ? int.Parse(claim.Value, CultureInfo.InvariantCulture)
+            : options.Value.DefaultRequestsPerSecond;
+        var bucket = _buckets.GetOrAdd((client, rate), key => new TokenBucketRateLimiter(LimitOf(key.Rate)));
+        bucket.TryReplenish();
+        using var lease = bucket.AttemptAcquire();
+        return lease.IsAcquired;
     }
 }

@@ -15,8 +15,9 @@ namespace Ecom.ServiceDefaults.Keys;
 /// </summary>
 internal sealed class VisitorLimit : IDisposable
 {
-    private readonly PartitionedRateLimiter<HttpContext> _limiter =
-        PartitionedRateLimiter.Create<HttpContext, (string, UInt128)>(LimitOfVisitor);
+    // Its timer wakes the process ten times a second, and most services never see a public key.
+    private readonly Lazy<PartitionedRateLimiter<HttpContext>> _limiter =
+        new(() => PartitionedRateLimiter.Create<HttpContext, (string, UInt128)>(LimitOfVisitor));
 
     /// <summary>Whether the request may go on; one with a key that is not public always may.</summary>
     public bool Allows(HttpContext context)
@@ -26,11 +27,17 @@ internal sealed class VisitorLimit : IDisposable
             return true;
         }
 
-        using var lease = _limiter.AttemptAcquire(context);
+        using var lease = _limiter.Value.AttemptAcquire(context);
         return lease.IsAcquired;
     }
 
-    public void Dispose() => _limiter.Dispose();
+    public void Dispose()
+    {
+        if (_limiter.IsValueCreated)
+        {
+            _limiter.Value.Dispose();
+        }
+    }
 
     /// <summary>What counts as one visitor: an address; for IPv6 the /64 network of a household.</summary>
     internal static UInt128 VisitorOf(IPAddress? address)

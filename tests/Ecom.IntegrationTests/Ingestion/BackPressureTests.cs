@@ -38,7 +38,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         Assert.Equal("application/problem+json", refused.Content.Headers.ContentType?.MediaType);
         await Task.Delay(refused.Headers.RetryAfter!.Delta!.Value);
 
-        // Permits come back by a timer, which may be late.
+        // A delay may end a little early.
         await Eventually.ReadAsync(
             async () =>
             {
