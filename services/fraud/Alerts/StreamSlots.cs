@@ -5,6 +5,9 @@ internal sealed class StreamSlots
 {
     private int _taken;
 
+    /// <summary>Whether a stream is open.</summary>
+    public bool IsAnyTaken => Volatile.Read(ref _taken) > 0;
+
     /// <summary>Takes a slot unless the limit is reached.</summary>
     public bool TryTake(int limit)
     {

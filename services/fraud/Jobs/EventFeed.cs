@@ -1,10 +1,11 @@
+using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Fraud.Jobs;
 
 /// <summary>Looks for new events on behalf of all streams, so that each asks only when there is something.</summary>
-internal sealed class EventFeed(EventLog events, ILogger<EventFeed> logger)
+internal sealed class EventFeed(EventLog events, StreamSlots slots, ILogger<EventFeed> logger)
     : Follower("the events of alerts", TimeSpan.FromMilliseconds(250), logger)
 {
     private long _last = -1;
@@ -15,6 +16,11 @@ internal sealed class EventFeed(EventLog events, ILogger<EventFeed> logger)
 
     protected override async Task FollowAsync(CancellationToken cancellation)
     {
+        if (!slots.IsAnyTaken)
+        {
+            return;
+        }
+
         var last = await events.ReadLastAsync(cancellation);
         if (last != _last)
         {

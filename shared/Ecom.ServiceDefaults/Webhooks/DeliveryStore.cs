@@ -8,6 +8,10 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
 {
     private const int DaysKept = 30;
 
+    /// <summary>Whether anybody subscribes.</summary>
+    public Task<bool> HasWebhooksAsync(CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<bool>("select exists (select from webhooks)", null, cancellation);
+
     /// <summary>Assigns every new event to the webhooks that subscribe to its kind; one replica at a time.</summary>
     public async Task FanOutAsync(CancellationToken cancellation)
     {

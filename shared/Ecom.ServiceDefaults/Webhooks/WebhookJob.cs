@@ -21,21 +21,35 @@ internal sealed class WebhookJob(
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan _betweenPrunings = TimeSpan.FromHours(1);
 
+    private DateTimeOffset _prunesAt;
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
+        await PruneIfDueAsync(cancellation);
+        if (await deliveries.HasWebhooksAsync(cancellation))
+        {
+            await KeepSendingAsync(cancellation);
+        }
+    }
+
+    private async Task PruneIfDueAsync(CancellationToken cancellation)
+    {
+        if (clock.GetUtcNow() >= _prunesAt)
+        {
+            await deliveries.PruneAsync(cancellation);
+            _prunesAt = clock.GetUtcNow() + _betweenPrunings;
+        }
+    }
+
+    private async Task KeepSendingAsync(CancellationToken cancellation)
+    {
         var busy = new Dictionary<Guid, Task>();
-        var prunesAt = clock.GetUtcNow();
         try
         {
             while (true)
             {
                 // The lease may be held for months.
-                if (clock.GetUtcNow() >= prunesAt)
-                {
-                    await deliveries.PruneAsync(cancellation);
-                    prunesAt = clock.GetUtcNow() + _betweenPrunings;
-                }
-
+                await PruneIfDueAsync(cancellation);
                 await deliveries.FanOutAsync(cancellation);
                 foreach (var (webhookId, work) in busy.Where(pair => pair.Value.IsCompleted).ToArray())
                 {
