@@ -1,5 +1,7 @@
 using Ecom.Fraud;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Replay;
+using Ecom.ServiceDefaults.Http;
 
 if (args is [ReplayProcess.Command, .. var files])
 {
@@ -11,5 +13,6 @@ builder.AddFraud();
 
 var app = builder.Build();
 app.MapFraud();
+app.WarmUpAtStart("/health/live", Rehearsal.RunAsync);
 await app.RunAsync();
 return 0;

@@ -1,8 +1,10 @@
 using Ecom.Profiling;
+using Ecom.ServiceDefaults.Http;
 
 var builder = WebApplication.CreateBuilder(args);
 builder.AddProfiling();
 
 var app = builder.Build();
 app.MapProfiling();
+app.WarmUpAtStart("/v1/customers/warm-up/profile");
 await app.RunAsync();

@@ -97,6 +97,24 @@ internal sealed class DecisionStore
         return decision;
     }
 
+    /// <summary>What would be decided on a payment; nothing is stored or counted.</summary>
+    public async Task<Decision> PreviewAsync(PaymentAttempted payment, CancellationToken cancellation)
+    {
+        var asked = new PendingPayment(payment, Arrival.Request);
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        try
+        {
+            await ReadAsync(connection, [asked], cancellation);
+        }
+        finally
+        {
+            await Locks.ReleaseAsync(connection);
+        }
+
+        await JudgeAsync([asked], cancellation);
+        return asked.Decision!;
+    }
+
     /// <summary>Counts a payment that was decided and maybe not counted, under the same locks.</summary>
     public async Task CountAsync(PaymentAttempted payment, CancellationToken cancellation)
     {

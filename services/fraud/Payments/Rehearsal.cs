@@ -1,0 +1,35 @@
+using System.Text.Json;
+using Ecom.Fraud.Endpoints;
+using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Privacy;
+using Microsoft.AspNetCore.Http.Json;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Fraud.Payments;
+
+/// <summary>
+/// Takes a made-up payment from its body to its answer without storing or counting it, so that the first real one finds
+/// that code compiled.
+/// </summary>
+internal static class Rehearsal
+{
+    public static async Task RunAsync(IServiceProvider services, CancellationToken cancellation)
+    {
+        var json = services.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
+        var personal = services.GetRequiredService<PersonalData>();
+        var currency = services.GetRequiredService<Shop>().BaseCurrency;
+        var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
+        var id = Guid.NewGuid();
+        var body = JsonElement.Parse($$"""
+            {"paymentId": "{{id}}", "customerId": "{{id}}", "deviceId": "{{id}}", "cardFingerprint": "{{id}}",
+             "ip": "192.0.2.1", "email": "{{id}}@example.com", "amount": 100, "currency": "{{currency}}"}
+            """);
+
+        var asked = AssessBody.Of(body, json).Request!;
+        _ = asked.Problems(currency, personal, now);
+        var decision = await services.GetRequiredService<DecisionStore>()
+            .PreviewAsync(asked.ToPayment(currency, personal, now), cancellation);
+        await JsonSerializer.SerializeAsync(Stream.Null, DecisionResponse.Of(decision), json, cancellation);
+    }
+}

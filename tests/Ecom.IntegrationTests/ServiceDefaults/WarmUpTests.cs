@@ -1,0 +1,67 @@
+using System.Collections.Concurrent;
+using Ecom.Fraud;
+using Ecom.Fraud.Payments;
+using Ecom.ServiceDefaults.Http;
+using Ecom.ServiceDefaults.Storage;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using StackExchange.Redis;
+using Xunit;
+
+namespace Ecom.IntegrationTests.ServiceDefaults;
+
+/// <summary>A service is its own first caller, and nothing stays of it.</summary>
+public sealed class WarmUpTests(Backends backends) : IClassFixture<Backends>
+{
+    [Theory]
+    [InlineData("http://[::]:8080", "http://127.0.0.1:8080/")]
+    [InlineData("http://0.0.0.0:8080", "http://127.0.0.1:8080/")]
+    [InlineData("http://[::1]:8080", "http://[::1]:8080/")]
+    [InlineData("http://localhost:8080", "http://localhost:8080/")]
+    public void A_server_on_all_addresses_is_asked_on_loopback(string listened, string asked) =>
+        Assert.Equal(asked, WarmUp.LocalOf(new Uri(listened)).AbsoluteUri);
+
+    [Fact]
+    public async Task Fraud_asks_with_its_own_key_and_keeps_nothing_of_its_rehearsal()
+    {
+        const string Kept = """
+            select (select count(*) from decisions) + (select count(*) from sightings) + (select count(*) from outbox)
+                + (select count(*) from uncounted) + (select count(*) from recent_changes)
+            """;
+        var callers = new ConcurrentQueue<string>();
+        var rehearsed = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        await using var fraud = await ServiceHost.StartAsync(
+            builder => builder.AddFraud(),
+            app =>
+            {
+                app.MapFraud();
+                app.Use(next => context =>
+                {
+                    callers.Enqueue($"{context.User.Identity?.Name} {context.Request.Path}");
+                    return next(context);
+                });
+                app.WarmUpAtStart("/health/live", (services, cancellation) =>
+                {
+                    rehearsed.SetResult(Rehearsal.RunAsync(services, cancellation));
+                    return Task.CompletedTask;
+                });
+            },
+            new Dictionary<string, string?>
+            {
+                ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("fraud")).ConnectionString,
+                ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
+                ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+            });
+        await await rehearsed.Task.WaitAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Equal(["client-admin /health/live"], callers);
+        var database = fraud.Services.GetRequiredService<NpgsqlDataSource>();
+        Assert.Equal(0, await database.ExecuteScalarAsync<long>(Kept, null, default));
+        var keys = await fraud.Services.GetRequiredService<IConnectionMultiplexer>().GetDatabase()
+            .ExecuteAsync("keys", "*{*");
+        Assert.Empty((string[])keys!);
+    }
+}
