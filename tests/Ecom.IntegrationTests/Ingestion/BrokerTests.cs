@@ -146,6 +146,20 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     }
 
     [Fact]
+    public async Task What_comes_without_a_notification_is_published_too()
+    {
+        var database = await ingestion.CreateDatabaseAsync();
+        await using var service = await ingestion.StartOnAsync(database);
+
+        // The first may be found by the look at the start. The relay looks again by itself only after 30 seconds.
+        for (var round = 0; round < 2; round++)
+        {
+            await WriteOutboxAsync(database, 3);
+            await Eventually.ReadAsync(() => ReadBacklogAsync(service), outbox => outbox == 0, seconds: 20);
+        }
+    }
+
+    [Fact]
     public async Task What_waits_is_published_in_the_order_in_which_it_was_recorded()
     {
         var database = await ingestion.CreateDatabaseAsync();
