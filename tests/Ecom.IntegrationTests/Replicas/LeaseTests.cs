@@ -78,7 +78,7 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task One_statement_renews_all_leases_and_a_replica_that_waits_writes_nothing()
+    public async Task One_statement_renews_all_leases()
     {
         await using var first = await _leases.TryAcquireAsync("first", _short, default);
         await using var second = await _leases.TryAcquireAsync("second", _short, default);
@@ -88,8 +88,15 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
         Assert.Null(await Replica().TryAcquireAsync("first", _short, default));
         Assert.Equal((true, true), (first!.IsHeld, second!.IsHeld));
         Assert.Equal(1, await ReadAsync<long>("count(distinct expires_at)"));
-        await Eventually.BeTrueAsync(async () => await Replica().TryAcquireAsync("first", _short, default) is null
-            && await ReadAsync<bool>("bool_and(xmax::text = '0')"));
+    }
+
+    [Fact]
+    public async Task A_replica_that_waits_does_not_lock_the_row()
+    {
+        await using var held = await _leases.TryAcquireAsync("held", TimeSpan.FromMinutes(5), default);
+
+        Assert.Null(await Replica().TryAcquireAsync("held", _short, default));
+        Assert.Equal("0", await ReadAsync<string>("xmax::text"));
     }
 
     [Fact]
