@@ -26,10 +26,10 @@ internal static class Rehearsal
              "ip": "192.0.2.1", "email": "{{id}}@example.com", "amount": 100, "currency": "{{currency}}"}
             """);
 
-        var asked = AssessBody.Of(body, json).Request!;
-        _ = asked.Problems(currency, personal, now);
+        var request = AssessBody.Of(body, json).Request!;
+        _ = request.Problems(currency, personal, now);
         var decision = await services.GetRequiredService<DecisionStore>()
-            .PreviewAsync(asked.ToPayment(currency, personal, now), cancellation);
+            .PreviewAsync(request.ToPayment(currency, personal, now), cancellation);
         await JsonSerializer.SerializeAsync(Stream.Null, DecisionResponse.Of(decision), json, cancellation);
     }
 }

@@ -92,7 +92,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
             redis.call('SET', 'feature-store:g10:position', '1')
             """);
         await ScalarAsync("insert into generations (generation, state, definitions) values (10, 'retired', '')");
-        await using var connection = new NpgsqlConnection(_database.ConnectionString);
+        await using var connection = new NpgsqlConnection(Database.ConnectionString);
         await connection.OpenAsync();
         await using var slow = await connection.BeginTransactionAsync();
 
