@@ -146,7 +146,7 @@ public static class EcomClientExtensions
         pipeline.AddTimeout(settings.PatientTimeout / 2);
     }
 
-    // Who says when to come again is not asked before.
+    // A service that says when to retry is not called before then.
     private static void AddRetry(
         ResiliencePipelineBuilder<HttpResponseMessage> pipeline, int retries, TimeSpan delay)
     {

@@ -103,7 +103,7 @@ public sealed record FeatureDefinition
     /// <summary>What it means, in one sentence.</summary>
     public required string Description { get; init; }
 
-    /// <summary>Who answers for it.</summary>
+    /// <summary>Who is responsible for it.</summary>
     public required string Owner { get; init; }
 
     /// <summary>The feature's name for one of its windows.</summary>

@@ -6,7 +6,7 @@ namespace Ecom.Testing;
 /// <summary>Waits for what an event-driven system does soon.</summary>
 public static class Eventually
 {
-    // A machine of two cores with other work: whoever is right is never this late, and who waits in vain fails anyway.
+    // A machine of two cores with other work: a correct result is never this late, and a wrong one fails anyway.
     private const int Patience = 120;
     private const int ReadsPerSecond = 2;
 

@@ -5,7 +5,7 @@ namespace Ecom.Lab.Bench;
 /// <summary>Sends requests at intended times, whether or not earlier ones have been answered.</summary>
 /// <remarks>
 /// Latency counts from the intended time, so a system that falls behind cannot hide it: a request that had to wait for
-/// a free lane, or was never sent, carries its waiting. Who is late at the end may still begin for two seconds: a pause
+/// a free lane, or was never sent, carries its waiting. Late ones may start up to two seconds after the end: a pause
 /// of the machine in the last moment says nothing about the system. At a rate of 0 the loop is closed: each lane sends
 /// as soon as it has its answer.
 /// </remarks>

@@ -116,7 +116,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
         IReadOnlyList<string> placements,
         CancellationToken cancellation)
     {
-        var (product, beside) = (list[0].ProductId, list[1].ProductId);
+        var (product, anchor) = (list[0].ProductId, list[1].ProductId);
         var showing = new List<string>();
         foreach (var placement in placements)
         {
@@ -147,7 +147,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
         return null;
 
         async Task<bool> ShowsAsync(string placement) =>
-            (await AskAsync(reader, customer, placement, beside, cancellation)).Any(item => item.ProductId == product);
+            (await AskAsync(reader, customer, placement, anchor, cancellation)).Any(item => item.ProductId == product);
     }
 
     private async Task<double?> ViewAsync(
@@ -251,12 +251,12 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
     // What the customer's own list holds.
     private async Task<IReadOnlyList<Shown>> FrontPageAsync(
         HttpClient reader, string customer, CancellationToken cancellation) =>
-        [.. (await AskAsync(reader, customer, Home, beside: null, cancellation)).Where(item => item.IsOwn)];
+        [.. (await AskAsync(reader, customer, Home, anchor: null, cancellation)).Where(item => item.IsOwn)];
 
     private async Task<List<Shown>> AskAsync(
-        HttpClient reader, string customer, string placement, string? beside, CancellationToken cancellation)
+        HttpClient reader, string customer, string placement, string? anchor, CancellationToken cancellation)
     {
-        var shown = beside is null ? string.Empty : $"&productId={Uri.EscapeDataString(beside)}";
+        var shown = anchor is null ? string.Empty : $"&productId={Uri.EscapeDataString(anchor)}";
         var answer = await reader.GetFromJsonAsync<JsonNode>(
             client.Address(
                 "recommendation",

@@ -61,7 +61,7 @@ create table waiting_disputes (
 
 create index ix_waiting_disputes_payment_id on waiting_disputes (payment_id);
 
--- Generations of online state in Redis. One is active; one may be building beside it.
+-- Generations of online state in Redis. One is active; one may be building next to it.
 create table generations (
     generation integer primary key,
     state text not null check (state in ('active', 'building', 'retired', 'dropped')),

@@ -94,12 +94,12 @@ internal static class PriceOutlook
 
         // Both series end with the same week.
         double[] logarithms = [.. prices.Select(price => Math.Log(price))];
-        double[] beside =
+        double[] aligned =
         [
             .. Enumerable.Repeat(others.FirstOrDefault(1), Math.Max(0, prices.Length - others.Length)),
             .. others.TakeLast(prices.Length),
         ];
-        var reverting = new PriceReversion([.. beside.Select(price => Math.Log(price))]);
+        var reverting = new PriceReversion([.. aligned.Select(price => Math.Log(price))]);
         var chosen = MethodSelection.Choose(
             [new SeasonalNaive(1), reverting],
             logarithms,

@@ -40,7 +40,7 @@ internal sealed record Suspicion
         Decision = Decision.Verdict,
         Score = Decision.Score,
         Amount = Decision.Amount,
-        Reasons = ToldReasons.Of(Decision.Reasons),
+        Reasons = ShownReasons.Of(Decision.Reasons),
         RaisedAt = Decision.DecidedAt,
         TraceId = Decision.TraceId,
         DedupKey = AlertKey.Of(DedupBase, Payment.AttemptedAt),

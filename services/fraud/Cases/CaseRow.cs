@@ -85,7 +85,7 @@ internal sealed record CaseRow
 
     public bool IsSnoozed(DateTimeOffset now) => SnoozedUntil > now && Severity <= (SnoozedSeverity ?? 0);
 
-    /// <summary>When it must be closed; null if it is. Who put it off has until it wakes.</summary>
+    /// <summary>When it must be closed; null if it is. A case that was put off has until it wakes.</summary>
     public DateTimeOffset? DueAt(CaseOptions options, DateTimeOffset now)
     {
         if (!IsActive)

@@ -80,7 +80,7 @@ internal sealed record DecisionResponse
         PaymentId = decision.PaymentId,
         Decision = decision.Verdict,
         Score = decision.Score,
-        Reasons = ToldReasons.Of(decision.Reasons),
+        Reasons = ShownReasons.Of(decision.Reasons),
         DecidedBy = decision.DecidedBy,
         Model = decision.Opinion,
         Policy = decision.Policy,

@@ -93,5 +93,5 @@ internal sealed record ReplayedDecision(string PaymentId, string Decision, doubl
         paymentId,
         verdict.Decision.ToString(),
         verdict.Score,
-        [.. ToldReasons.Of(verdict.Reasons).Select(reason => $"{reason.Code}: {reason.Text}")]);
+        [.. ShownReasons.Of(verdict.Reasons).Select(reason => $"{reason.Code}: {reason.Text}")]);
 }

@@ -11,7 +11,7 @@ namespace Ecom.Fraud.Rings;
 internal sealed record RingPayment(
     string PaymentId, string Customer, DateTimeOffset At, IReadOnlyList<EntityKey> Links)
 {
-    // The surest first: who is full or too far away by one is maybe reached by another.
+    // The surest first: whoever is full or too far away by one may be reached by another.
     private static readonly EntityKind[] _kinds = [EntityKind.Device, EntityKind.Card, EntityKind.Ip];
 
     /// <summary>Null if the payment has no customer, or nothing that could tie it to others.</summary>

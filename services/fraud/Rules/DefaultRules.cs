@@ -21,7 +21,7 @@ internal static class DefaultRules
 
     private const string FewCardsOrAbroad = $"({FewCards} or {PaymentVector.CardCountryDiffers} >= 1)";
 
-    // Who lives together has one address, and the bill goes there too.
+    // People who live together have one address, and the bill goes there too.
     private const string NoHousehold =
         "(coalesce(address_customers_30d_with_this, 1) <= 1 or shipping_address_differs_from_billing >= 1)";
 
@@ -176,7 +176,7 @@ internal static class DefaultRules
     {
         ["amount_unusual"] = Rule($"{PaymentVector.AmountOverHabit} >= 5 and customer_payments_365d >= 3", 0.4,
             "The amount is {value} times what the customer usually pays."),
-        // Who buys clothes sends half of them back.
+        // People who buy clothes send half of them back.
         ["refund_abuse"] = Rule("customer_refunds_365d >= 3 and customer_refund_share_365d >= 0.9", 0.5,
             "{value} refunds within a year: the customer returned nearly everything.", RuleAction.Review),
         ["account_takeover"] = Rule(

@@ -112,7 +112,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         PaymentId = decision.PaymentId,
         Decision = decision.Verdict,
         Score = decision.Score,
-        Reasons = ToldReasons.Of(decision.Reasons),
+        Reasons = ShownReasons.Of(decision.Reasons),
         DecidedBy = decision.DecidedBy,
         ScoredAt = decision.DecidedAt,
         ModelVersion = decision.Opinion?.Version,
@@ -197,7 +197,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
                 amount,
                 LastAt = open.LastAt.UtcDateTime,
                 at = payment.AttemptedAt.UtcDateTime,
-                codes = ToldReasons.Of(decision.Reasons).Select(one => one.Code).Concat(open.ReasonCodes).ToArray(),
+                codes = ShownReasons.Of(decision.Reasons).Select(one => one.Code).Concat(open.ReasonCodes).ToArray(),
                 suspicion.DedupBase,
                 ringId = suspicion.Campaign?.RingId,
                 ringCustomers = suspicion.Campaign?.Customers.Count,
@@ -208,7 +208,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         return AlertNews.Of(now.ToUpdate(change, decision.DecidedAt) with
         {
             PaymentId = decision.PaymentId,
-            Reasons = ToldReasons.Of(decision.Reasons),
+            Reasons = ShownReasons.Of(decision.Reasons),
         });
     }
 

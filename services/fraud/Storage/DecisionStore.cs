@@ -17,7 +17,7 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Decides each payment once, however often and on whatever ways it comes.</summary>
+/// <summary>Decides each payment once, however often and by whichever route it arrives.</summary>
 /// <remarks>
 /// <para>
 /// Under locks on the payment and on its card, device, address and customer: read what is remembered, judge, store

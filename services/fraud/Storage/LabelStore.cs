@@ -37,7 +37,7 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
     /// </summary>
     public const string Newest = "source = 'maturity', known_at desc, position desc";
 
-    // A position is a cursor only if none appears behind it later: who lists waits for those who write.
+    // A position is a cursor only if none appears behind it later: readers wait for writers.
     private const string Write = "select pg_advisory_xact_lock_shared(hashtext('fraud labels'))";
     private const string Read = "select pg_advisory_xact_lock(hashtext('fraud labels'))";
 

@@ -26,8 +26,8 @@ internal sealed class PaymentHistory(
     /// <summary>A head, then the payments with <c>from ≤ time &lt; to</c>, oldest first; all of one instant.</summary>
     /// <remarks>
     /// What was decided without its history is left out: its vector says "new" of what was only not known.
-    /// Who never paid disputes nothing: such a payment comes only if somebody said what it was, and with that label
-    /// alone it may be learnt from.
+    /// Whoever never paid disputes nothing: such a payment comes only if somebody said what it was, and with that
+    /// label alone it may be learnt from.
     /// </remarks>
     public async IAsyncEnumerable<object> ReadAsync(
         DateTimeOffset? from, DateTimeOffset? to, [EnumeratorCancellation] CancellationToken cancellation)

@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Takes rings apart where ties are gone: the largest part keeps the id, who is alone is in none.</summary>
+/// <summary>Takes rings apart where ties are gone: the largest part keeps the id; a lone customer is in none.</summary>
 /// <remarks>Under the lock of the rings. A ring is small, so it is walked through again.</remarks>
 internal static class RingSplit
 {

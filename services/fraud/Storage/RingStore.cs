@@ -15,7 +15,7 @@ namespace Ecom.Fraud.Storage;
 /// other payments; so whoever changes one waits for all others that do, and looks again.
 /// </para>
 /// <para>
-/// Order: the lock of the rings, customers by id, ties; alerts and cases come after. Who writes rows of customers
+/// Order: the lock of the rings, customers by id, ties; alerts and cases come after. Whoever writes rows of customers
 /// without the lock writes those of its own payments only, in the order of ids, and no row of customers after a tie: so
 /// nobody waits in a circle.
 /// </para>

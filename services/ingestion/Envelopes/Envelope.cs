@@ -82,7 +82,7 @@ internal sealed record Envelope
         var original = root.Time("originalTimestamp");
         var timestamp = root.Time("timestamp");
 
-        // Who took the event before us has corrected `timestamp` already, by the clock that `sentAt` was meant for.
+        // An earlier receiver has already corrected `timestamp`, by the clock that `sentAt` was meant for.
         var isCorrected = timestamp is not null
             && (!root.Lacks("receivedAt") || (original is not null && original != timestamp));
         var sentAt = isCorrected ? null : root.Time("sentAt") ?? receipt.SentAt;

@@ -13,7 +13,7 @@ namespace Ecom.Ingestion.Storage;
 internal static class ProductStore
 {
     // Whoever sends a whole product for its new price repeats the stock: the same number is news if nothing else is.
-    private const string IsDescribedAnew = """
+    private const string IsDescribedAgain = """
         (p.name, p.brand, p.category, p.price_minor, p.price_currency, p.active, p.available_from, p.available_until,
             p.attributes, p.cost_minor, p.cost_currency)
         is distinct from (excluded.name, excluded.brand, excluded.category, excluded.price_minor,
@@ -44,12 +44,12 @@ internal static class ProductStore
                 price_currency = excluded.price_currency, stock = excluded.stock, active = excluded.active,
                 stock_told_at = case
                     when p.stock is distinct from excluded.stock then excluded.changed_at
-                    when {IsDescribedAnew} and p.product_id <> all(@restocked) then p.stock_told_at
+                    when {IsDescribedAgain} and p.product_id <> all(@restocked) then p.stock_told_at
                     else greatest(p.stock_told_at, excluded.stock_told_at) end,
                 changed_at = excluded.changed_at, available_from = excluded.available_from,
                 available_until = excluded.available_until, attributes = excluded.attributes,
                 cost_minor = excluded.cost_minor, cost_currency = excluded.cost_currency
-            where p.stock is distinct from excluded.stock or {IsDescribedAnew}
+            where p.stock is distinct from excluded.stock or {IsDescribedAgain}
                 or excluded.stock_told_at > coalesce(p.stock_told_at, p.changed_at)
             returning p.product_id, p.version, p.event_id, p.stock_told_at
         )

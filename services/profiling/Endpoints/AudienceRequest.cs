@@ -25,7 +25,7 @@ internal sealed record AudienceRequest
     public Dictionary<string, string[]> Problems(CustomerFields fields, bool needsName, out CheckedCondition? right)
     {
         var purpose = CleanText.Clean(Purpose)?.ToLowerInvariant();
-        var problems = ProblemsBesideCondition(needsName, purpose);
+        var problems = ProblemsExceptCondition(needsName, purpose);
         right = null;
         var condition = Condition ?? "";
         if (!fields.Language.TryCompile(condition, out var rule, out var wrong))
@@ -59,7 +59,7 @@ internal sealed record AudienceRequest
         return problems;
     }
 
-    private Dictionary<string, string[]> ProblemsBesideCondition(bool needsName, string? purpose)
+    private Dictionary<string, string[]> ProblemsExceptCondition(bool needsName, string? purpose)
     {
         var problems = new Dictionary<string, string[]>();
         if (needsName && CleanText.Clean(Name) is not { Length: <= CleanText.LongestId })

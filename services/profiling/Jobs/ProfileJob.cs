@@ -115,8 +115,8 @@ internal sealed class ProfileJob(
         while (done.Count == BatchSize);
     }
 
-    // One pass in the order of ids: a customer who changes all the time cannot keep the job busy for ever. Who did
-    // nothing for long enough is found here too, so that nobody enters an audience late.
+    // One pass in the order of ids: a customer who changes all the time cannot keep the job busy for ever. Whoever
+    // did nothing for long enough is found here too, so that nobody enters an audience late.
     private async Task RefreshNewsAsync(ServedSegments? served, bool visits, CancellationToken cancellation)
     {
         await audiences.TurnAsync(clock.GetUtcNow(), cancellation);

@@ -1,4 +1,4 @@
--- Models that serve beside the segmentation, the newest promotion of each.
+-- Models that serve next to the segmentation, the newest promotion of each.
 create table promoted_models (
     model text primary key,
     model_version int not null,

@@ -20,7 +20,7 @@ create table webhooks (
     kinds text[] not null,
     -- Audiences; empty: all.
     subjects text[] not null,
-    -- Encrypted. The one before signs beside it until its time is over.
+    -- Encrypted. The one before signs next to it until its time is over.
     secret bytea not null,
     previous_secret bytea,
     previous_until timestamptz,

@@ -1,4 +1,4 @@
--- Every event of a customer changes the same rows: with room beside them, no index has to follow.
+-- Every event of a customer changes the same rows: with room next to them, no index has to follow.
 alter table customers set (fillfactor = 70);
 alter table browsers set (fillfactor = 70);
 alter table touched_products set (fillfactor = 70);

@@ -70,7 +70,7 @@ internal sealed partial class ScoringPass(
         var (models, fault) = LifetimeModels.Fit(customers, (int)(now.ToUnixTimeSeconds() / 86_400));
         var scoring = new Scoring { ScoredAt = now, Lifetime = models?.Parameters(), LifetimeFault = fault };
 
-        // Without a version: who takes over after a crash begins again.
+        // Without a version: whoever takes over after a crash starts again.
         await scored.SaveLastAsync(scoring, cancellation);
         lifetimes.Take(scoring);
         return new Pass(scoring with { ModelVersion = version }, last?.ModelVersion, begun);

@@ -94,7 +94,7 @@ internal sealed class CustomerHistory
         .Where(one => one.Owner is not null)
         .Select(one => (one.Owner!.Value, one.Did));
 
-    // Asked behind the lock, which an erasure waits for: whoever is not erased by then is deleted after this commit.
+    // Read under the lock, which an erasure waits for: whoever is not erased by then is deleted after this commit.
     private async Task<IReadOnlySet<string>> FindErasedAsync(
         NpgsqlConnection connection, IReadOnlyCollection<CustomerChange> changes, CancellationToken cancellation)
     {

@@ -86,7 +86,7 @@ internal sealed class CustomerScores(
             await batch.ExecuteNonQueryAsync(cancellation);
         }
 
-        // Asked behind the lock: whoever is not erased by now is deleted after this commit.
+        // Read under the lock: whoever is not erased by now is deleted after this commit.
         var gone = await erased.FindAsync(connection, ids, cancellation);
         var scored = await ScoreAsync(connection, [.. ids.Where(id => !gone.Contains(id))], cancellation);
         await cache.WriteAsync([.. scored.Values]);

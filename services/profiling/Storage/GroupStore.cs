@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Customers by who they are and what they bought. Who withdrew "profiling" is not counted.</summary>
+/// <summary>Customers by who they are and what they bought. Whoever withdrew "profiling" is not counted.</summary>
 internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
     private const int TimeoutSeconds = 120;

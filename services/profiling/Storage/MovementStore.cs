@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>What customers had ordered at several times. Who withdrew "profiling" is left out.</summary>
+/// <summary>What customers had ordered at several times. Whoever withdrew "profiling" is left out.</summary>
 internal sealed class MovementStore(NpgsqlDataSource database)
 {
     private const int TimeoutSeconds = 120;

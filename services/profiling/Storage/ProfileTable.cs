@@ -8,7 +8,7 @@ namespace Ecom.Profiling.Storage;
 /// <summary>Makes profiles of what customers did, and keeps them: table <c>profiles</c>.</summary>
 internal static class ProfileTable
 {
-    // Who withdrew this is in no audience, prediction or report, whatever else they consented to.
+    // Whoever withdrew this is in no audience, prediction or report, whatever else they consented to.
     private const string Objects = """
         exists (
             select from consents n

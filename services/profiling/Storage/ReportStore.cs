@@ -7,7 +7,7 @@ namespace Ecom.Profiling.Storage;
 
 /// <summary>
 /// What all customers did together, from the tables of profiles. Cancelled orders count nowhere; what was sent back is
-/// taken off where a customer's money is summed up. Who withdrew "profiling" is in none of it.
+/// taken off where a customer's money is summed up. Whoever withdrew "profiling" is in none of it.
 /// </summary>
 internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {

@@ -7,7 +7,7 @@ namespace Ecom.Profiling.Storage;
 /// <summary>The segmentation that serves and the sizes of its segments.</summary>
 internal sealed class SegmentStore(NpgsqlDataSource database)
 {
-    // Customers who ordered and whose segment is of another version; who objects to profiling has none.
+    // Customers who ordered and whose segment is of another version; whoever objects to profiling has none.
     private const string OfOthers = """
         select customer_id from profiles
         where orders > 0 and not exists (

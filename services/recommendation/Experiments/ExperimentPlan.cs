@@ -13,7 +13,7 @@ internal sealed record ExperimentPlan
     /// <summary>Placement whose visitors take part.</summary>
     public string Placement { get; init; } = string.Empty;
 
-    /// <summary>Who answers for it.</summary>
+    /// <summary>Who is responsible for it.</summary>
     public string Owner { get; init; } = string.Empty;
 
     /// <summary>What is believed, in a sentence.</summary>

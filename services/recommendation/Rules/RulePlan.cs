@@ -12,7 +12,7 @@ internal sealed record RulePlan
     /// <summary>What it is for, in a few words.</summary>
     public string Title { get; init; } = string.Empty;
 
-    /// <summary>Who answers for it.</summary>
+    /// <summary>Who is responsible for it.</summary>
     public string Owner { get; init; } = string.Empty;
 
     /// <summary>When it stops by itself.</summary>

@@ -138,7 +138,7 @@ internal sealed class RatingsTrainer : Trainer
         return Bootstrap.OfMean(Array.ConvertAll(gains, gain => gain * scale), Level, Resamples, seed);
     }
 
-    // Who changes their mind has one opinion.
+    // Whoever changes their mind has one opinion.
     private static IEnumerable<RatingLine> NewestOf(RatingLine[] ratings) => ratings
         .GroupBy(one => (one.Who, one.ProductId))
         .Select(pair => pair.Last())

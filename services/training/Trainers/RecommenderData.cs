@@ -40,8 +40,8 @@ internal sealed record RecommenderData
     };
 
     /// <summary>
-    /// The same without products that their customers disliked, by the newest review of each: who bought one and was
-    /// disappointed does not recommend it, nor others because of it.
+    /// The same without products that their customers disliked, by the newest review of each: whoever bought one and
+    /// was disappointed does not recommend it, nor others because of it.
     /// </summary>
     public RecommenderData Liked()
     {

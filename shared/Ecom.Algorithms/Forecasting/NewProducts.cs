@@ -15,7 +15,7 @@ public sealed record ProductKind(string? Category, double? Price)
 /// <remarks>
 /// Expected is the mean of the product's own days and of two weeks as its likes had them in their first seven weeks.
 /// The day of the first sale counts for neither: on it every product sold, or it would not have been the first. The
-/// steadier its own days are, the less its likes count: who sells three each day will sell three.
+/// steadier its own days are, the less its likes count: a product that sells three each day will sell three.
 /// </remarks>
 public sealed class NewProducts
 {

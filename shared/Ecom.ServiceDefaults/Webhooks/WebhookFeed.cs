@@ -5,7 +5,7 @@ public sealed record WebhookFeed
 {
     /// <summary>
     /// Table of its events: position, event_id, kind, version, body (JSON) and at. No position may appear behind a
-    /// greater one, so who adds events takes a lock until the end of the transaction.
+    /// greater one, so whoever adds events takes a lock until the end of the transaction.
     /// </summary>
     public required string Events { get; init; }
 

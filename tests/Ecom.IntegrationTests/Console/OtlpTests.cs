@@ -89,7 +89,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     }
 
     [Fact]
-    public async Task A_warning_logged_inside_a_trace_stands_beside_it_and_information_does_not()
+    public async Task A_warning_logged_inside_a_trace_stands_next_to_it_and_information_does_not()
     {
         string traceId;
         using (Exporting("ecom-shop"))

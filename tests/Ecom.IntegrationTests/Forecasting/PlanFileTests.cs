@@ -56,7 +56,7 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
             Assert.Contains("20% off of \"advent\" count", Reason(wrong[2]), StringComparison.Ordinal);
         }
 
-        var told = (await Shop.ReadAsync<List<Told>>("/v1/promotions")).ToDictionary(one => one.PromotionId);
+        var told = (await Shop.ReadAsync<List<PlanEntry>>("/v1/promotions")).ToDictionary(one => one.PromotionId);
         Assert.Equal(["advent", "café"], told.Keys.Order());
         Assert.Equal(0.2, told["advent"].Discount);
         Assert.Equal(["pen", "tea"], told["café"].Products!);
@@ -76,11 +76,11 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
         foreach (var (change, factor) in new[] { ("+50 %", 1.5), ("-20 %", 0.8), ("120 %", 1.2) })
         {
             await PutAsync("corrections", Correction(change), taken: 1);
-            Assert.Equal(factor, Assert.Single(await Shop.ReadAsync<List<Told>>("/v1/corrections")).Factor, 1e-9);
+            Assert.Equal(factor, Assert.Single(await Shop.ReadAsync<List<PlanEntry>>("/v1/corrections")).Factor, 1e-9);
         }
 
         await PutAsync("corrections", Correction("2,5"), taken: 1);
-        Assert.Equal(2.5, Assert.Single(await Shop.ReadAsync<List<Told>>("/v1/corrections")).Factor);
+        Assert.Equal(2.5, Assert.Single(await Shop.ReadAsync<List<PlanEntry>>("/v1/corrections")).Factor);
 
         // What is over stays, and may stay in the sheet.
         Shop.Clock.Now = Shop.Clock.Now.AddDays(30);
@@ -145,6 +145,6 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
 
     private static string Reason(JsonElement line) => line.GetProperty("reason").GetString()!;
 
-    private sealed record Told(
+    private sealed record PlanEntry(
         string PromotionId = "", double Discount = 0, double Factor = 0, string[]? Products = null);
 }

@@ -133,7 +133,7 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
     }
 
     [Fact]
-    public async Task An_erasure_has_no_verdict_beside_it()
+    public async Task An_erasure_has_no_verdict_next_to_it()
     {
         var one = await AttackAsync("beside", 3);
         var alert = (string)(await GetAsync($"/v1/alerts?case={one}"))["items"]![0]!["raised"]!["alertId"]!;

@@ -110,7 +110,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
-    public async Task A_rotated_secret_signs_beside_its_successor_and_none_is_shown_or_stored_in_clear()
+    public async Task A_rotated_secret_signs_next_to_its_successor_and_none_is_shown_or_stored_in_clear()
     {
         var (id, old) = await SubscribeAsync("rotated");
         var rotated = await _client.PostAsJsonAsync($"/v1/webhooks/{id}/rotate", new { overlapHours = 1 });

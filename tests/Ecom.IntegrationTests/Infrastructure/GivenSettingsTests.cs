@@ -28,19 +28,19 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     public async Task A_running_service_keeps_what_is_not_given_again_and_no_value_is_written()
     {
         var first = Given((Currency, "EUR"));
-        first.Remember(Told(first));
+        first.Remember(SettingsOf(first));
         Run(first.For(_ingestion));
 
         var second = Given();
         Assert.Equal("EUR", second.For(_ingestion)[Currency]);
-        Assert.Empty(second.Remember(Told(second)));
+        Assert.Empty(second.Remember(SettingsOf(second)));
         Assert.Equal("CHF", Given((Currency, "CHF")).For(_ingestion)[Currency]);
         Assert.DoesNotContain("EUR", await File.ReadAllTextAsync(Path.Combine(_instance.Root, "settings.json")));
 
         await StopAsync();
         var third = Given();
         Assert.Empty(third.For(_ingestion));
-        Assert.Equal([Currency], third.Remember(Told(third)));
+        Assert.Equal([Currency], third.Remember(SettingsOf(third)));
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     private GivenSettings Given(params (string Name, string Value)[] variables) => new(
         _instance, variables.ToDictionary(given => given.Name, given => given.Value), KnownSettings.OfPrograms);
 
-    private static Dictionary<string, IReadOnlyDictionary<string, string>> Told(GivenSettings settings) =>
+    private static Dictionary<string, IReadOnlyDictionary<string, string>> SettingsOf(GivenSettings settings) =>
         ServiceDefinition.All.ToDictionary(service => service.Name, settings.For);
 
     private void Run(IReadOnlyDictionary<string, string> environment) => _instance.Processes.Start(new DetachedStart

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>Who generates a client from the OpenAPI document gets types for events.</summary>
+/// <summary>Whoever generates a client from the OpenAPI document gets types for events.</summary>
 public sealed class EventSchemaTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Theory]

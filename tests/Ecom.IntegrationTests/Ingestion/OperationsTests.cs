@@ -7,7 +7,7 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed class OperationsTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
-    public async Task A_rejected_event_is_mended_replayed_once_and_then_accepted()
+    public async Task A_rejected_event_is_corrected_replayed_once_and_then_accepted()
     {
         var rejected = await ingestion.SendAsync("/v1/track", """
             {"event":"Product Viewed","messageId":"typo","userId":"u","properties":{"produkt_id":"p"}}

@@ -66,14 +66,15 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     [InlineData("Payment Disputed", """ "payment_id":"ID","reason":"fraudulent" """)]
     public async Task What_a_webhook_repeats_is_taken_once(string name, string properties)
     {
-        string Told(string messageId, string id) => $$$"""
+        string EventWith(string messageId, string id) => $$$"""
             {"event":"{{{name}}}","messageId":"{{{name}}}-{{{messageId}}}","userId":"u",
              "properties":{{{{properties.Replace("ID", id, StringComparison.Ordinal)}}}}}
             """;
 
         var first = await ingestion.SendAsync(
-            "/v1/batch", IngestionFixture.Batch(Told("1", "told-1"), Told("2", "told-1"), Told("3", "told-2")));
-        var later = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(Told("4", "told-1")));
+            "/v1/batch",
+            IngestionFixture.Batch(EventWith("1", "told-1"), EventWith("2", "told-1"), EventWith("3", "told-2")));
+        var later = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(EventWith("4", "told-1")));
 
         Assert.Equal(["accepted", "duplicate", "accepted"], Enumerable.Range(0, 3).Select(first.StatusOf));
         Assert.Equal("duplicate", later.StatusOf(0));

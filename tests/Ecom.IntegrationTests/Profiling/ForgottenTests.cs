@@ -8,7 +8,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Who is erased, and who does not want to be profiled, is nowhere any more.</summary>
+/// <summary>Whoever is erased, or does not want to be profiled, is nowhere any more.</summary>
 public sealed class ForgottenTests(Backends backends) : ProfilingFixture(backends)
 {
     private const string Purpose = "marketing";

@@ -44,21 +44,21 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
         var id = $"c{customer}";
         for (var order = 0; order < 3; order++)
         {
-            yield return Told(Order(
+            yield return WithNewId(Order(
                 $"{id}-{order}", id, Now.AddDays(order), pounds: 5 * (customer + 1), backfill: true));
         }
 
         for (var order = Standing(customer); order < 3; order++)
         {
-            yield return Told(Cancellation($"{id}-{order}", customer: null, Now) with { Backfill = true });
+            yield return WithNewId(Cancellation($"{id}-{order}", customer: null, Now) with { Backfill = true });
         }
 
-        yield return Told(Refund($"{id}-r", $"{id}-0", id, Now) with { Backfill = true });
-        yield return Told(Identified(id, "GB", Now) with { Backfill = true });
-        yield return Told(Visit(id, Now, backfill: true));
+        yield return WithNewId(Refund($"{id}-r", $"{id}-0", id, Now) with { Backfill = true });
+        yield return WithNewId(Identified(id, "GB", Now) with { Backfill = true });
+        yield return WithNewId(Visit(id, Now, backfill: true));
     }
 
     private static int Standing(int customer) => customer % 3 == 0 ? 2 : 3;
 
-    private static (object Message, Guid Id) Told(object message) => (message, Guid.NewGuid());
+    private static (object Message, Guid Id) WithNewId(object message) => (message, Guid.NewGuid());
 }

@@ -47,7 +47,7 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         Assert.Equal(Number(ann, "buysWithin30Days"), asked.BuysWithin30Days, 0.05);
         await Eventually.BeTrueAsync(async () => (await customers.GetProfileAsync("ann")).Orders == 12);
 
-        // Who may be lost for good is worth a letter first. They are made for all when a model comes, and once an hour.
+        // Whoever may be lost for good is worth a letter first. They are made for all with each model, and hourly.
         await SettleAsync();
         await PromoteAsync("purchases", 4, Learn(now.ToUnixTimeMilliseconds()));
         await Eventually.BeTrueAsync(async () => await CountAsync("scorings where model_version = 4") == 1);

@@ -14,7 +14,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     private OwnRedis _own = null!;
 
     [Fact]
-    public async Task Profiles_are_answered_without_redis_and_all_made_anew_when_it_is_back()
+    public async Task Profiles_are_answered_without_redis_and_all_made_again_when_it_is_back()
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-9), pounds: 20));
         await PublishAsync(Visit("bob", Now));
@@ -37,7 +37,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     }
 
     [Fact]
-    public async Task All_profiles_can_be_made_anew_on_request()
+    public async Task All_profiles_can_be_made_again_on_request()
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-9), pounds: 20));
         await ReadProfileAsync("ann", p => p is { Orders: 1 });

@@ -27,7 +27,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         await PublishAsync(Identified("rich-3", null, Now, browser: "laptop"));
         await PublishAsync(Order("guest-1", null, Now, 1, browser: "laptop", products: ["cup", "pen"]));
 
-        // The others and a guest buy jam with it; who withdrew bought cups.
+        // The others and a guest buy jam with it; those who withdrew bought cups.
         await OrderAsync("poor", 10, ["tea", "jam"], ["tea", "jam"], ["ink"]);
         await PublishAsync(Order("guest-2", null, Now, products: ["tea", "jam"]));
         await OrderAsync("gone", Much, ["tea", "cup"], ["tea", "cup"]);

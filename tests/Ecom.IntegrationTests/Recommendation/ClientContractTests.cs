@@ -152,7 +152,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
 
         fault.Hangs = false;
 
-        // Who is told to come again later does so, unless the machine stands still for that long.
+        // A client that is told to retry later does so, unless the machine stands still for that long.
         await Eventually.BeTrueAsync(async () =>
         {
             fault.IsBusy = true;

@@ -187,7 +187,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     }
 
     [Fact]
-    public async Task Lists_and_purchases_that_redis_lost_are_made_anew_and_answers_are_degraded_until_then()
+    public async Task Lists_and_purchases_that_redis_lost_are_made_again_and_answers_are_degraded_until_then()
     {
         await TellCatalogueAsync("a", "b", "c", "d");
         await PublishAsync(Order("o1", "ann", "a"));

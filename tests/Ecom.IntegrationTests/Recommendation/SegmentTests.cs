@@ -26,11 +26,11 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
         });
 
         // Lists of a moment at which some of the orders were counted may be served still.
-        await AskAsync(client, "new-1", found => Told(found) is ["sock:segment", "cap:segment", ..]);
-        var dear = await AskAsync(client, "new-2", found => Told(found) is ["watch:segment", ..]);
+        await AskAsync(client, "new-1", found => ItemSources(found) is ["sock:segment", "cap:segment", ..]);
+        var dear = await AskAsync(client, "new-2", found => ItemSources(found) is ["watch:segment", ..]);
 
         // Of the other products only two customers of the segment bought one.
-        Assert.DoesNotContain("segment", string.Join(' ', Told(dear)[1..]), StringComparison.Ordinal);
+        Assert.DoesNotContain("segment", string.Join(' ', ItemSources(dear)[1..]), StringComparison.Ordinal);
         Assert.Equal(
             ("popular_in_segment", "Popular in your segment Big spenders", "Big spenders"),
             (dear.Items[0].Reason.Code, dear.Items[0].Reason.Text, dear.Items[0].Reason.Segment));
@@ -51,16 +51,16 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
         var client = new RecommendationClient(shop.Read);
         var now = DateTimeOffset.UtcNow;
         await shop.PublishAsync(InSegment("ann", "Big spenders") with { ChangedAt = now });
-        await AskAsync(client, "ann", found => Told(found)[0] == "watch:segment");
+        await AskAsync(client, "ann", found => ItemSources(found)[0] == "watch:segment");
 
         // It was overtaken.
         await shop.PublishAsync(InSegment("ann", "Bargain hunters") with { ChangedAt = now.AddSeconds(-1) });
         await ReceiveAsync(shop, 10);
-        Assert.Equal("watch:segment", Told(await AskAsync(client, "ann", _ => true))[0]);
+        Assert.Equal("watch:segment", ItemSources(await AskAsync(client, "ann", _ => true))[0]);
         await shop.PublishAsync(Order("ann", null, now, ("watch", 900)));
         await AskAsync(client, "ann", found => !found.Items.Any(item => item.ProductId == "watch"));
         await shop.PublishAsync(InSegment("ann", "Bargain hunters") with { ChangedAt = now.AddSeconds(1) });
-        await AskAsync(client, "ann", found => Told(found)[0] == "sock:segment");
+        await AskAsync(client, "ann", found => ItemSources(found)[0] == "sock:segment");
         await shop.PublishAsync(InSegment("ann", null) with { ChangedAt = now.AddSeconds(2) });
         await AskAsync(client, "ann", found => found.Source == "popular");
     }
@@ -140,7 +140,7 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
         RecommendationClient client, string customer, Func<Recommendations, bool> fits) => Eventually.ReadAsync(
             () => client.GetAsync(new RecommendationQuestion { Placement = "email", CustomerId = customer }), fits);
 
-    private static string[] Told(Recommendations answer) =>
+    private static string[] ItemSources(Recommendations answer) =>
         [.. answer.Items.Select(item => $"{item.ProductId}:{item.Source}")];
 
     private static CustomerProfileChanged InSegment(string customer, string? segment) => new()

@@ -176,7 +176,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Segments_are_trained_from_orders_beside_recommendations()
+    public async Task Segments_are_trained_from_orders_next_to_recommendations()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         training.Orders = PlantedTastes.ToBody(Enumerable.Range(0, 300).Select(order => JsonSerializer.Serialize(
@@ -204,7 +204,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     {
         await using var training = await TrainingFixture.StartAsync(backends);
 
-        // Each orders at a pace of their own: who orders once a season is not gone after a month.
+        // Each orders at a pace of their own: whoever orders once a season is not gone after a month.
         var random = new Random(2);
         training.Orders = PlantedTastes.ToBody(Enumerable.Range(0, 500).SelectMany(customer =>
         {
@@ -229,7 +229,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task What_a_blend_settled_on_is_kept_and_measures_it_again_beside_another_trainer()
+    public async Task What_a_blend_settled_on_is_kept_and_measures_it_again_next_to_another_trainer()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         var blend = await training.TrainAsync("blend", new { searchSeconds = 2 });

@@ -24,10 +24,10 @@ public sealed class RecommendationClientTests
         var error = await Assert.ThrowsAsync<EcomRequestException>(() => client.GetAsync(_home));
 
         Assert.Equal((500, true), (error.Status, error.IsTransient));
-        Assert.Equal(2, platform.Asked);
+        Assert.Equal(2, platform.CallCount);
         platform.Then = asked => asked == 3 ? Status(HttpStatusCode.BadGateway) : Answer("a", "b");
         Assert.Equal(AnswerOrigin.Platform, (await client.GetAsync(_home)).Origin);
-        Assert.Equal(4, platform.Asked);
+        Assert.Equal(4, platform.CallCount);
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class RecommendationClientTests
         Assert.Equal((400, false), (error.Status, error.IsTransient));
         Assert.Equal("Wrong: count: Must be between 1 and 50.", error.Message);
         Assert.Equal(["count"], error.Errors.Keys);
-        Assert.Equal(1, platform.Asked);
+        Assert.Equal(1, platform.CallCount);
     }
 
     [Fact]
@@ -151,10 +151,10 @@ public sealed class RecommendationClientTests
 
         Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(_home)).Origin);
         Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(_home)).Origin);
-        Assert.Equal(2, platform.Asked);
+        Assert.Equal(2, platform.CallCount);
         clock.Advance(TimeSpan.FromSeconds(61));
         var error = await Assert.ThrowsAsync<EcomRequestException>(() => client.GetAsync(_home));
-        Assert.Equal((503, 3), (error.Status, platform.Asked));
+        Assert.Equal((503, 3), (error.Status, platform.CallCount));
     }
 
     [Fact]
@@ -171,7 +171,7 @@ public sealed class RecommendationClientTests
             Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(_home)).Origin);
         }
 
-        Assert.InRange(platform.Asked, 10, 24);
+        Assert.InRange(platform.CallCount, 10, 24);
     }
 
     [Fact]
@@ -204,7 +204,7 @@ public sealed class RecommendationClientTests
 
         await client.SendFeedbackAsync(new RecommendationFeedback { CustomerId = "ann", ProductId = "a" });
 
-        Assert.Equal(3, platform.Asked);
+        Assert.Equal(3, platform.CallCount);
         Assert.Equal("v1/feedback", platform.Paths[^1]);
         platform.Then = _ => Status(HttpStatusCode.InternalServerError);
         await Assert.ThrowsAsync<EcomRequestException>(() => client.GetAsync(_home with { Brands = ["Acme"] }));
@@ -310,7 +310,7 @@ public sealed class RecommendationClientTests
 
         public TimeSpan Delay { get; init; }
 
-        public int Asked => Paths.Count;
+        public int CallCount => Paths.Count;
 
         public string? LastKey { get; private set; }
 
@@ -325,7 +325,7 @@ public sealed class RecommendationClientTests
             }
 
             await Task.Delay(Delay, cancellationToken);
-            return Then!(Asked);
+            return Then!(CallCount);
         }
     }
 

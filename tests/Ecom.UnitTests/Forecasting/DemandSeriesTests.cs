@@ -31,7 +31,7 @@ public sealed class DemandSeriesTests
         Assert.Equal([4, 0, 0, 4, 0, 0, 4], Series([(0, 4), (3, 4), (6, 4)], origin: 6, Out(null, null)));
 
     [Fact]
-    public void What_the_shop_sold_stands_beside_the_days_that_are_left()
+    public void What_the_shop_sold_stands_next_to_the_days_that_are_left()
     {
         (int, int)[] week = [(0, 7), (1, 1), (2, 1), (3, 1), (4, 1), (5, 1), (6, 1)];
 
@@ -39,7 +39,7 @@ public sealed class DemandSeriesTests
     }
 
     [Fact]
-    public void Orders_stand_beside_the_units_of_the_same_days()
+    public void Orders_stand_next_to_the_units_of_the_same_days()
     {
         (int, int)[] week = [(0, 7), (1, 1), (2, 1), (4, 1), (5, 1), (6, 1)];
 

@@ -97,7 +97,7 @@ public sealed class JudgementTests
         FraudReason[] reasons =
             [.. codes.Split(' ').Select(code => new FraudReason { Code = code, Text = "", Value = 1, Threshold = 1 })];
 
-        Assert.Equal(told.Split(' '), ToldReasons.Of(reasons).Select(reason => reason.Code));
+        Assert.Equal(told.Split(' '), ShownReasons.Of(reasons).Select(reason => reason.Code));
     }
 
     private static Assessment Ask(long amount) =>

@@ -29,7 +29,7 @@ public sealed class SituationTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task A_model_decides_beside_the_rules()
+    public async Task A_model_decides_next_to_the_rules()
     {
         var model = PlantedFraudModel.Make(30_000, above: 0.9, below: 0.001, TimeProvider.System.GetUtcNow());
 

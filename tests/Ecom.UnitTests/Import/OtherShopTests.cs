@@ -141,7 +141,7 @@ public sealed class OtherShopTests : IDisposable
     }
 
     [Fact]
-    public void Times_of_Square_are_of_the_zone_beside_them()
+    public void Times_of_Square_are_of_the_zone_next_to_them()
     {
         var order = ShopFiles.Events(_files.Read(ShopFiles.Turned(Square)), "Order Completed")[0];
 

@@ -63,7 +63,7 @@ public sealed class PriceListTests : IDisposable
     [InlineData("$", "CAD", "CAD")]
     [InlineData("£", "EUR", "GBP")]
     [InlineData("kr", "SEK", "SEK")]
-    public void The_sign_beside_an_amount_is_its_currency(string sign, string shop, string currency)
+    public void The_sign_next_to_an_amount_is_its_currency(string sign, string shop, string currency)
     {
         var history = _files.Read(
             $"Order ID,Date,SKU,Qty,Price\n1,2026-03-05,BAG,1,{sign}22.00\n",

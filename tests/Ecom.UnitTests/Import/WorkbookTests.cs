@@ -30,7 +30,7 @@ public sealed class WorkbookTests : IDisposable
     }
 
     [Fact]
-    public void Rejected_rows_of_each_sheet_have_a_file_that_goes_when_they_are_mended()
+    public void Rejected_rows_of_each_sheet_have_a_file_that_goes_when_they_are_corrected()
     {
         const string Order = "1|90001|Mug|{0}|=46086.5|2.5|17850|France";
         var path = Write(

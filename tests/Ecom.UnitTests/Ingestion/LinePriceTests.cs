@@ -25,7 +25,7 @@ public sealed class LinePriceTests
     [InlineData("discount", "-1", "$.properties.products[0].discount")]
     [InlineData("discount", "39999999", "$.properties.products[0].discount")]
     [InlineData("cost", "-1", "$.properties.products[0].cost")]
-    public void A_price_beside_the_price_that_cannot_be_costs_no_line_and_is_named(
+    public void A_price_next_to_the_price_that_cannot_be_costs_no_line_and_is_named(
         string field, string value, string path)
     {
         var read = Read.Json(Order($$"""{"product_id":"p","price":8,"{{field}}":{{value}}}"""));

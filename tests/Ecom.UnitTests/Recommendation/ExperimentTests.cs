@@ -25,7 +25,7 @@ public sealed class ExperimentTests
     }
 
     [Fact]
-    public void Another_experiment_shares_out_anew()
+    public void Another_experiment_shares_out_again()
     {
         var first = new RunningExperiment(Of(share: 1, 1, 1), _home, []);
         var second = new RunningExperiment(Of(share: 1, 1, 1) with { Number = 8 }, _home, []);

@@ -44,11 +44,11 @@ public sealed class GatheringTests
 
         Assert.Equal(
             "2:personal 1:personal 6:trending 7:popular 8:popular",
-            Gather(Asked(["personal", "trending", "popular"]), List(3, new(2, 2, -1), new(1, 1, 2))));
-        Assert.Equal("7:popular 2:popular 8:popular", Gather(Asked(["popular"]), List(3, new ModelItem(1, 1, -1))));
+            Gather(RequestOf(["personal", "trending", "popular"]), List(3, new(2, 2, -1), new(1, 1, 2))));
+        Assert.Equal("7:popular 2:popular 8:popular", Gather(RequestOf(["popular"]), List(3, new ModelItem(1, 1, -1))));
         Assert.Equal(
             "2:session 1:session",
-            Gather(Asked(["session"]) with { CustomerId = null }, List(3, new(2, 2, -1), new(1, 1, 2))));
+            Gather(RequestOf(["session"]) with { CustomerId = null }, List(3, new(2, 2, -1), new(1, 1, 2))));
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class GatheringTests
     {
         _popular.TakeOver([Item(7, 9), Item(8, 0)], []);
 
-        Assert.Equal("7:popular 8:catalogue", Gather(Asked(["popular"]), In(0)));
+        Assert.Equal("7:popular 8:catalogue", Gather(RequestOf(["popular"]), In(0)));
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed class GatheringTests
     {
         _popular.TakeOver([Item(7, 9), Item(8, 1)], []);
         var candidates = Candidates.Begin(_catalogue.Count);
-        var request = Asked(["personal", "popular"]);
+        var request = RequestOf(["personal", "popular"]);
         new Gathering(request, _model, List(3, new(2, 2, -1), new(1, 1.5f, -1)), candidates, true)
             .FromLists(_popular, Enough, null);
 
@@ -79,7 +79,7 @@ public sealed class GatheringTests
     {
         _popular.TakeOver([Item(7, 9), Item(2, 8), Item(8, 1)], []);
         _popular.TakeOver([Segment(3, "Big \"spenders\"", Item(2, 5), Item(9, 4)), Segment(4, "Gone", Item(1, 1))]);
-        var asked = Asked(["personal", "segment", "popular"]);
+        var asked = RequestOf(["personal", "segment", "popular"]);
 
         Assert.Equal("2:segment 9:segment 7:popular 8:popular", Gather(asked, In(3)));
         Assert.Equal("1:segment 7:popular 2:popular 8:popular", Gather(asked, In(4)));
@@ -129,7 +129,7 @@ public sealed class GatheringTests
 
     [Fact]
     public void A_list_of_another_generation_names_other_products_and_is_not_read() =>
-        Assert.Equal("", Gather(Asked(["personal"]), List(2, new ModelItem(1, 1, -1))));
+        Assert.Equal("", Gather(RequestOf(["personal"]), List(2, new ModelItem(1, 1, -1))));
 
     [Fact]
     public void What_may_not_be_shown_is_passed_over_and_the_reason_is_told()
@@ -143,7 +143,7 @@ public sealed class GatheringTests
         Tell("item-5", stock: 1);
         var text = new byte[PageCursor.LengthOf(null, 1)];
         var length = PageCursor.Write(null, [_catalogue.Intern("item-8")], text);
-        var request = Asked(["personal"]) with
+        var request = RequestOf(["personal"]) with
         {
             Anchors = ["item-6"],
             Exclude = ["item-7"],
@@ -172,7 +172,7 @@ public sealed class GatheringTests
         Tell("item-1", brand: "Bolt", category: "Homeware", price: 500);
         Tell("item-2", brand: "acme", category: "home", price: 1_500);
         var values = List(3, new(0, 4, -1), new(1, 3, -1), new(2, 2, -1), new(3, 1, -1));
-        var request = Asked(["personal"]);
+        var request = RequestOf(["personal"]);
 
         Assert.Equal("0:personal 2:personal", Gather(request, values, new ProductFilter { Categories = ["Home"] }));
         Assert.Equal("0:personal 2:personal", Gather(request, values, new ProductFilter { Brands = ["ACME"] }));
@@ -193,7 +193,7 @@ public sealed class GatheringTests
         _model.Similar[0] = CompactList.Encode(0, [new(2, 0.5f, -1), new(3, 0.3f, -1)]);
         _model.Similar[1] = CompactList.Encode(0, [new(4, 0.4f, -1), new(3, 0.375f, -1), new(0, 0.1f, -1)]);
         var candidates = Candidates.Begin(_catalogue.Count);
-        var request = Asked(["similar"]) with { Anchors = ["item-0", "item-1", "nothing"] };
+        var request = RequestOf(["similar"]) with { Anchors = ["item-0", "item-1", "nothing"] };
         new Gathering(request, _model, VisitorValues.Nobody, candidates, true).FromLists(_popular, Enough, null);
 
         var best = candidates.Items.ToArray().OrderByDescending(one => one.Relevance).ToArray();
@@ -207,7 +207,7 @@ public sealed class GatheringTests
     {
         _popular.TakeOver([Item(7, 9), Item(2, 8), Item(8, 1)], []);
         var candidates = Candidates.Begin(_catalogue.Count);
-        var request = Asked(["personal", "popular"]);
+        var request = RequestOf(["personal", "popular"]);
         var gathering = new Gathering(request, _model, List(3, new ModelItem(2, 2, -1)), candidates, true);
         gathering.FromLists(_popular, 2, null);
         Assert.Equal("2:personal 7:popular", TextOf(candidates));
@@ -223,7 +223,7 @@ public sealed class GatheringTests
         Tell("item-5", stock: 0);
         var candidates = Candidates.Begin(_catalogue.Count);
         var gathering = new Gathering(
-            Asked(["personal"]), _model, List(3, new ModelItem(2, 2, -1)), candidates, true);
+            RequestOf(["personal"]), _model, List(3, new ModelItem(2, 2, -1)), candidates, true);
         gathering.FromLists(_popular, Enough, null);
 
         Assert.Equal(0, gathering.TryBring(_model.Products[2]));
@@ -261,7 +261,7 @@ public sealed class GatheringTests
     private static VisitorValues List(long generation, params ModelItem[] items) =>
         new() { Visitor = "c:ann", Generation = generation, List = CompactList.Encode(1, items) };
 
-    private static RecommendationRequest Asked(string[] sources) => new()
+    private static RecommendationRequest RequestOf(string[] sources) => new()
     {
         Placement = new PlacementSettings { Sources = sources }.ToPlacement("home", 1),
         CustomerId = "ann",

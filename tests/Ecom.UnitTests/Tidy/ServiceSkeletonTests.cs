@@ -1,6 +1,6 @@
 namespace Ecom.UnitTests.Tidy;
 
-/// <summary>Who knows one service finds the way in all of them.</summary>
+/// <summary>Whoever knows one service finds the way in all of them.</summary>
 public sealed class ServiceSkeletonTests
 {
     private const int ProgramLines = 25;

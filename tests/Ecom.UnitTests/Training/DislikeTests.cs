@@ -6,7 +6,7 @@ using Ecom.Testing;
 
 namespace Ecom.UnitTests.Training;
 
-/// <summary>Who bought a product and rated it as bad speaks neither for it nor for others.</summary>
+/// <summary>Whoever bought a product and rated it as bad speaks neither for it nor for others.</summary>
 public sealed class DislikeTests
 {
     [Theory]

@@ -11,7 +11,7 @@ public sealed class PurchasesTrainerTests
     private static readonly DateTimeOffset _end = new(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task Visits_are_learnt_from_beside_orders()
+    public async Task Visits_are_learnt_from_as_well_as_orders()
     {
         var (orders, visits) = Shop();
         var (alone, plain) = await TrainingOf.RunAsync("purchases", StubDataSource.With(orders, "visits", []));

@@ -36,7 +36,7 @@ public sealed class RecommenderTrainerTests
     }
 
     [Fact]
-    public async Task The_blend_is_measured_beside_popularity_and_item_neighbours()
+    public async Task The_blend_is_measured_next_to_popularity_and_item_neighbours()
     {
         var (result, artefact) = await TrainingOf.RunAsync("blend", Planted(), Small("blend"));
 

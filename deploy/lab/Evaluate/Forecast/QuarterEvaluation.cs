@@ -5,7 +5,7 @@ namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
 /// The last quarter of a shop, played day by day with every proposal followed. Levels are set once a week from what
-/// was sold; who finds no stock does not come back, and is not seen.
+/// was sold; whoever finds no stock does not come back, and is not seen.
 /// </summary>
 internal sealed class QuarterEvaluation(ShopDemand shop, int threads, CancellationToken cancellation)
 {

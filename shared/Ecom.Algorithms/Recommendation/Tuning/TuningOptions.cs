@@ -10,7 +10,7 @@ public sealed record TuningOptions
     public TimeSpan Budget { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// Asked before each fit; true cuts the search short, which is reported: then the same data and seed may give
+    /// Called before each fit; true cuts the search short, which is reported: then the same data and seed may give
     /// another model. For callers with a clock, on a machine far slower than the work predicted. Default null: never.
     /// </summary>
     public Func<bool>? Brake { get; init; }

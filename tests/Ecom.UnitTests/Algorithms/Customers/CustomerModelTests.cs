@@ -70,7 +70,7 @@ public sealed class CustomerModelTests
         Assert.Throws<CustomerDataException>(() => Fit([]));
     }
 
-    // Who looks around orders within the month, who does not stays away; both have ordered alike.
+    // Those who look around order within the month, the others stay away; both have ordered alike.
     [Fact]
     public void Visits_tell_what_orders_do_not_and_none_counts_before_it_is_known()
     {

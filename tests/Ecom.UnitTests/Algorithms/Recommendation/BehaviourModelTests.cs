@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Algorithms.Recommendation;
 
 public sealed class BehaviourModelTests
 {
-    // Who looked at item 0 bought item 1, who bought item 0 bought item 2: columns 0 to 2 purchases, 3 to 5 views.
+    // Viewers of item 0 bought item 1, buyers of item 0 bought item 2: columns 0 to 2 purchases, 3 to 5 views.
     private static readonly TrainingSet _shop = TrainingSet.Of(
         Shops.Of(6, [3, 1], [3, 1], [3, 1], [0, 2], [0, 2], [0, 2]), Shops.Ids(3)) with
     {

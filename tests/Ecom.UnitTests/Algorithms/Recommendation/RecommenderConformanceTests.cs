@@ -189,7 +189,7 @@ public sealed class RecommenderConformanceTests
                 Backward = 1,
                 HistoryDecay = float.PositiveInfinity,
             }),
-            // Who took an item up, as its attributes.
+            // The users who took an item up, as its attributes.
             "content" => ContentSimilarity.Fit(data.Transpose(), ids),
             "co-purchase" => CoPurchase.Fit(data, ids, new CoPurchaseOptions()),
             "rp3beta" => RandomWalk.Fit(data, ids, new RandomWalkOptions { Threads = threads }),

@@ -5,9 +5,9 @@ namespace Ecom.Fraud.Scoring;
 /// <summary>The reasons that answers, messages and alerts give. A decision keeps all, to be verified.</summary>
 /// <remarks>
 /// A rule and several features of the model compare the amount with what the customer paid before, and say nearly the
-/// same. The rule's reason is told, since shops act on its code; without it, the model's strongest.
+/// same. The rule's reason is shown, since shops act on its code; without it, the model's strongest.
 /// </remarks>
-internal static class ToldReasons
+internal static class ShownReasons
 {
     private const string OfRule = "amount_unusual";
     private const string OfModel = ModelReasons.Prefix + "amount_over_customer_";
