@@ -30,15 +30,13 @@ internal static class Composition
             .BindConfiguration(ConsoleOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<SpanStore>();
         builder.Services.AddSingleton<TraceReader>();
-        builder.Services.AddSingleton<TelemetryWriter>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<TelemetryWriter>());
+        builder.Services.AddHosted<TelemetryWriter>();
         builder.Services.AddHostedService<Pruning>();
         builder.Services.PostConfigure<AspNetCoreTraceInstrumentationOptions>(TraceTheApiOnly);
 
         builder.Services.AddHttpClient<LiveSources>(http => http.Timeout = TimeSpan.FromSeconds(2));
         builder.Services.AddHttpClient<ServiceSource>(http => http.Timeout = TimeSpan.FromSeconds(5));
-        builder.Services.AddSingleton<LiveFeed>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<LiveFeed>());
+        builder.Services.AddHosted<LiveFeed>();
 
         builder.AddSessions();
         builder.Services.AddRazorComponents().AddInteractiveServerComponents();

@@ -48,8 +48,7 @@ internal static class Composition
         builder.AddMessaging(assembly);
         builder.Services.AddHostedService<HistoryRebuild>();
         builder.Services.AddHostedService<LogFillJob>();
-        builder.Services.AddSingleton<RetentionJob>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<RetentionJob>());
+        builder.Services.AddHosted<RetentionJob>();
         return builder;
     }
 

@@ -13,7 +13,6 @@ using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Privacy;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.ServiceDefaults.Webhooks;
 using Microsoft.Extensions.Options;
@@ -83,7 +82,7 @@ internal static class Composition
         app.MapBacktests();
         app.MapLists();
         app.MapHistory();
-        app.MapGenerations();
+        app.MapGenerations("decisions and the event log");
         app.MapFeatures();
     }
 
@@ -95,16 +94,14 @@ internal static class Composition
         services.AddSingleton<ListStore>();
         services.AddSingleton<ShadowStore>();
         services.AddSingleton<BacktestStore>();
-        services.AddSingleton<CurrentRules>();
-        services.AddHostedService(provider => provider.GetRequiredService<CurrentRules>());
+        services.AddHosted<CurrentRules>();
     }
 
     private static void AddModels(IServiceCollection services)
     {
         services.AddSingleton<ModelStore>();
         services.AddSingleton<PolicyStore>();
-        services.AddSingleton<CurrentModels>();
-        services.AddHostedService(provider => provider.GetRequiredService<CurrentModels>());
+        services.AddHosted<CurrentModels>();
         services.AddSingleton<RecentDecisions>();
         services.AddSingleton<QualityStore>();
         services.AddSingleton<ChallengeStore>();
@@ -113,8 +110,6 @@ internal static class Composition
 
     private static void AddDecisions(IServiceCollection services)
     {
-        services.AddSingleton(provider => new PersonalData(Convert.FromBase64String(
-            provider.GetRequiredService<IOptions<PrivacyOptions>>().Value.HashKey)));
         services.AddSingleton(OnlineOf);
         services.AddSingleton(provider => CountryTable.Read(
             provider.GetRequiredService<IOptions<FraudOptions>>().Value.Countries is { } file
@@ -153,8 +148,7 @@ internal static class Composition
         services.AddSingleton<AlertStore>();
         services.AddSingleton<CaseStore>();
         services.AddSingleton<StreamSlots>();
-        services.AddSingleton<EventFeed>();
-        services.AddHostedService(provider => provider.GetRequiredService<EventFeed>());
+        services.AddHosted<EventFeed>();
         services.AddHostedService<AlertRelay>();
     }
 

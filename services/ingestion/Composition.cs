@@ -49,12 +49,10 @@ internal static class Composition
         services.AddSingleton<RecentEvents>();
         services.AddSingleton<CustomerData>();
         services.AddSingleton<GroupTransaction>();
-        services.AddSingleton<EventWriter>();
-        services.AddHostedService(provider => provider.GetRequiredService<EventWriter>());
+        services.AddHosted<EventWriter>();
         services.AddHostedService<PartitionJob>();
         services.AddSingleton<LogRetention>();
-        services.AddSingleton<RetentionJob>();
-        services.AddHostedService(provider => provider.GetRequiredService<RetentionJob>());
+        services.AddHosted<RetentionJob>();
         builder.AddDoor();
     }
 
@@ -84,8 +82,6 @@ internal static class Composition
     // How bytes become messages.
     private static void AddReaders(this IServiceCollection services)
     {
-        services.AddSingleton(provider => new PersonalData(Convert.FromBase64String(
-            provider.GetRequiredService<IOptions<PrivacyOptions>>().Value.HashKey)));
         services.AddSingleton(MoneyOfShop);
         services.AddSingleton(provider => new EventVocabulary(
             provider.GetRequiredService<MoneyConverter>(),

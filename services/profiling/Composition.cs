@@ -89,15 +89,11 @@ internal static class Composition
     {
         builder.Services.AddSingleton<CustomerScores>();
         builder.Services.AddSingleton<ScoringPass>();
-        builder.Services.AddSingleton<CurrentLifetimes>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<CurrentLifetimes>());
-        builder.Services.AddSingleton<CurrentPurchases>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<CurrentPurchases>());
+        builder.Services.AddHosted<CurrentLifetimes>();
+        builder.Services.AddHosted<CurrentPurchases>();
         builder.Services.AddSingleton<RuleMiner>();
-        builder.Services.AddSingleton<CurrentSegments>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<CurrentSegments>());
-        builder.Services.AddSingleton<CurrentRules>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<CurrentRules>());
+        builder.Services.AddHosted<CurrentSegments>();
+        builder.Services.AddHosted<CurrentRules>();
         builder.Services.AddHostedService<ProfileJob>();
         builder.Services.AddHostedService<RuleJob>();
     }

@@ -72,16 +72,16 @@ internal static class Composition
         builder.Services.AddSingleton<Recommendations>();
         builder.Services.AddSingleton<ChangeStore>();
         builder.Services.AddSingleton<PlacementStore>();
-        AddHosted<CurrentSettings>(builder);
-        AddHosted<Catalogue>(builder);
-        AddHosted<CurrentModel>(builder);
-        AddHosted<CurrentRatings>(builder);
-        AddHosted<PopularLists>(builder);
+        builder.Services.AddHosted<CurrentSettings>();
+        builder.Services.AddHosted<Catalogue>();
+        builder.Services.AddHosted<CurrentModel>();
+        builder.Services.AddHosted<CurrentRatings>();
+        builder.Services.AddHosted<PopularLists>();
         builder.Services.AddHostedService<PopularProducts>();
-        AddHosted<TogetherLists>(builder);
+        builder.Services.AddHosted<TogetherLists>();
         builder.Services.AddSingleton<AlikeLists>();
-        AddHosted<Reactions>(builder);
-        AddHosted<ServedAnswers>(builder);
+        builder.Services.AddHosted<Reactions>();
+        builder.Services.AddHosted<ServedAnswers>();
     }
 
     private static void AddMeasuringAndJobs(WebApplicationBuilder builder)
@@ -101,12 +101,5 @@ internal static class Composition
         builder.Services.AddHostedService<TogetherJob>();
         builder.Services.AddHostedService<RefreshJob>();
         builder.Services.AddHostedService<ImportJob>();
-    }
-
-    private static void AddHosted<T>(WebApplicationBuilder builder)
-        where T : BackgroundService
-    {
-        builder.Services.AddSingleton<T>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<T>());
     }
 }

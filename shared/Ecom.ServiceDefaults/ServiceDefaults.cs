@@ -43,6 +43,11 @@ public static class ServiceDefaults
         return builder;
     }
 
+    /// <summary>Adds something that runs in the background and that other parts of the service use.</summary>
+    public static IServiceCollection AddHosted<T>(this IServiceCollection services)
+        where T : class, IHostedService =>
+        services.AddSingleton<T>().AddHostedService(provider => provider.GetRequiredService<T>());
+
     /// <summary>
     /// Maps health, metrics, OpenAPI document and reference page, with AddMessaging also <c>/v1/errors</c>, and puts
     /// problems, keys and rate limits before the endpoints.

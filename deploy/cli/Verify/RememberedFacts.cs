@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Features;
 
 namespace Ecom.Cli.Verify;
 
@@ -62,7 +61,7 @@ internal sealed class RememberedFacts(SystemClient client, ShopTruth truth, Comp
             var deeds = deedsOf(id).ToArray();
             foreach (var counter in counters)
             {
-                var expected = counter.Of(deeds, Tiling.Plain, clock.GetUtcNow());
+                var expected = counter.Of(deeds, inMonths: false, clock.GetUtcNow());
                 comparison.Add(
                     FeatureStore, subject, id, counter.Feature, expected, values.GetValueOrDefault(counter.Feature));
             }
@@ -74,7 +73,7 @@ internal sealed class RememberedFacts(SystemClient client, ShopTruth truth, Comp
         await foreach (var (id, values) in ReadStoreAsync(Subject.Product, products, cancellation))
         {
             const string Feature = "product_units_30d";
-            var since = Counter.Start(TimeSpan.FromDays(30), Tiling.Plain, clock.GetUtcNow());
+            var since = Counter.Start(30, inMonths: false, clock.GetUtcNow());
             var units = truth.Products[id].Sales.Where(sale => sale.AtMs >= since).Sum(sale => sale.Units);
             comparison.AddSales(FeatureStore, id, Feature, units, values.GetValueOrDefault(Feature));
         }
@@ -113,7 +112,7 @@ internal sealed class RememberedFacts(SystemClient client, ShopTruth truth, Comp
                 var deeds = deedsOf(id).ToArray();
                 foreach (var counter in counters)
                 {
-                    var expected = counter.Of(deeds, Tiling.Graded, clock.GetUtcNow());
+                    var expected = counter.Of(deeds, inMonths: true, clock.GetUtcNow());
                     comparison.Add(
                         "fraud", subject, id, counter.Feature, expected, Number(answer!["features"]![counter.Feature]));
                 }
@@ -127,18 +126,22 @@ internal sealed class RememberedFacts(SystemClient client, ShopTruth truth, Comp
     {
         public string Feature => $"{Name}_{Days}d";
 
-        public double Of(IEnumerable<Deed> deeds, Tiling tiling, DateTimeOffset now)
+        public double Of(IEnumerable<Deed> deeds, bool inMonths, DateTimeOffset now)
         {
-            var since = Start(TimeSpan.FromDays(Days), tiling, now);
+            var since = Start(Days, inMonths, now);
             return deeds.Where(deed => deed.Kind == Kind && deed.AtMs >= since)
                 .Sum(deed => IsSum ? deed.Amount : 1);
         }
 
-        /// <summary>A window covers whole tiles: that in which it begins too.</summary>
-        public static long Start(TimeSpan window, Tiling tiling, DateTimeOffset now)
+        /// <summary>
+        /// A window starts with the whole tile in which it begins: an hour for a day, else a day, or in fraud thirty
+        /// days for a year. The rule is repeated here so that the check doesn't depend on what it checks.
+        /// </summary>
+        public static long Start(int days, bool inMonths, DateTimeOffset now)
         {
-            var level = Tiles.LevelOf(window, tiling);
-            return Tiles.IndexOf(level, (now - window).ToUnixTimeMilliseconds()) * Tiles.LengthMs(level);
+            var tile = days == 1 ? TimeSpan.MillisecondsPerHour
+                : (inMonths && days > 60 ? 30 : 1) * TimeSpan.MillisecondsPerDay;
+            return now.AddDays(-days).ToUnixTimeMilliseconds() / tile * tile;
         }
     }
 }

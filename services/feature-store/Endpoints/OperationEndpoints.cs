@@ -3,7 +3,6 @@ using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Online;
-using Ecom.ServiceDefaults.Storage;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.FeatureStore.Endpoints;
@@ -12,7 +11,6 @@ namespace Ecom.FeatureStore.Endpoints;
 internal static class OperationEndpoints
 {
     private const int LargestSample = 1000;
-    private const int MostVerified = 100_000;
 
     public static void MapOperations(this IEndpointRouteBuilder app)
     {
@@ -28,14 +26,7 @@ internal static class OperationEndpoints
             .WithName(nameof(GetStatistics))
             .WithSummary("Distribution of each feature over recent entities.")
             .RequireScope(Scopes.Read, Scopes.Ops);
-        app.MapGet("/v1/generations", GetGenerations)
-            .WithName(nameof(GetGenerations))
-            .WithSummary("Generations of online state, newest first.")
-            .RequireScope(Scopes.Ops);
-        app.MapPost("/v1/generations", BeginGeneration)
-            .WithName(nameof(BeginGeneration))
-            .WithSummary("Rebuilds online state from history; verify is how many entities to compare.")
-            .RequireScope(Scopes.Ops);
+        app.MapGenerations("history");
         app.MapGet("/v1/log-fills", GetLogFills)
             .WithName(nameof(GetLogFills))
             .WithSummary("Fills of history from ingestion's log, newest first.")
@@ -117,26 +108,6 @@ internal static class OperationEndpoints
     {
         await fills.BeginAsync(cancellation);
         return TypedResults.Accepted("/v1/log-fills", await fills.ListAsync(cancellation));
-    }
-
-    private static async Task<Ok<IReadOnlyList<Generation>>> GetGenerations(
-        Generations generations, CancellationToken cancellation) =>
-        TypedResults.Ok(await generations.ListAsync(cancellation));
-
-    private static async Task<Results<Accepted<IReadOnlyList<Generation>>, ValidationProblem>> BeginGeneration(
-        Generations generations,
-        RedisEpoch epochs,
-        OnlineFeatures online,
-        CancellationToken cancellation,
-        int verify = 0)
-    {
-        if (verify is < 0 or > MostVerified)
-        {
-            return EntityQuery.Problem("verify", $"Must be 0 to {MostVerified}.");
-        }
-
-        await generations.BeginAsync(online.Set.Version, await epochs.ReadAsync(), verify, cancellation);
-        return TypedResults.Accepted("/v1/generations", await generations.ListAsync(cancellation));
     }
 }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Privacy;
 using Microsoft.AspNetCore.Http.HttpResults;

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 

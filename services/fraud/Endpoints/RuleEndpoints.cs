@@ -6,6 +6,7 @@ using Ecom.Fraud.Storage;
 using Ecom.Rules.Evaluation;
 using Ecom.Rules.Syntax;
 using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Settings;
 using Ecom.Recommendation.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;

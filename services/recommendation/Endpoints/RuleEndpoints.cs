@@ -3,6 +3,7 @@ using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Settings;
 using Ecom.Recommendation.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 

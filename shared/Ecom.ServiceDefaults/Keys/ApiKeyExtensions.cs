@@ -11,8 +11,7 @@ internal static class ApiKeyExtensions
     {
         builder.Services.AddOptions<ApiKeyOptions>()
             .BindConfiguration(ApiKeyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
-        builder.Services.AddSingleton<ApiKeys>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<ApiKeys>());
+        builder.Services.AddHosted<ApiKeys>();
         builder.Services.AddAuthentication(ApiKeyHandler.SchemeName)
             .AddScheme<AuthenticationSchemeOptions, ApiKeyHandler>(ApiKeyHandler.SchemeName, null);
         builder.Services.AddAuthorizationBuilder()

@@ -54,8 +54,7 @@ public static class MessagingExtensions
         builder.Services.AddHostedService<Parking>();
         builder.Services.AddHostedService<OutboxRelay>();
         builder.Services.AddHostedService<ConsumerWatch>();
-        builder.Services.AddSingleton<OutboxWatch>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<OutboxWatch>());
+        builder.Services.AddHosted<OutboxWatch>();
         if (InboxSwitch.IsOff)
         {
             builder.Services.AddHostedService<InboxSwitch>();

@@ -21,6 +21,9 @@ public sealed partial class GenerationWatch(
     private static readonly Counter<long> _losses = _meter.CreateCounter<long>(
         "ecom.redis.losses", "{loss}", "Times that online state in Redis was lost and had to be rebuilt.");
 
+    /// <summary>Version of the definitions that the service has.</summary>
+    public string Definitions => definitions;
+
     /// <inheritdoc />
     public override async Task StartAsync(CancellationToken cancellationToken)
     {

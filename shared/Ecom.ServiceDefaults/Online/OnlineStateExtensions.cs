@@ -21,11 +21,11 @@ public static class OnlineStateExtensions
         builder.Services.AddSingleton<RebuildPace>();
         builder.Services.AddHealthChecks().AddCheck<RebuildCheck>("rebuild", tags: ["watch"]);
         builder.Services.AddHostedService<CountedEventsWatch>();
-        builder.Services.AddHostedService(
+        builder.Services.AddSingleton(
             services => ActivatorUtilities.CreateInstance<GenerationWatch>(services, definitions(services)));
+        builder.Services.AddHostedService(services => services.GetRequiredService<GenerationWatch>());
         builder.Services.AddHostedService<GenerationDropJob>();
-        builder.Services.AddSingleton<Positions>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<Positions>());
+        builder.Services.AddHosted<Positions>();
         return builder;
     }
 }

@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Options;
 using Npgsql;
 
 namespace Ecom.ServiceDefaults.Storage;
@@ -41,13 +42,14 @@ public static class PostgresExtensions
             services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
         builder.Services.AddOptions<PrivacyOptions>()
             .BindConfiguration(PrivacyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddSingleton(services => new PersonalData(
+            Convert.FromBase64String(services.GetRequiredService<IOptions<PrivacyOptions>>().Value.HashKey)));
         builder.Services.AddSingleton<ErasedIds>();
         builder.Services.AddSingleton<Outbox>();
         builder.Services.AddSingleton<Leases>();
         builder.Services.AddOptions<RetentionOptions>()
             .BindConfiguration(RetentionOptions.Section).ValidateDataAnnotations().ValidateOnStart();
-        builder.Services.AddSingleton<MessageRetention>();
-        builder.Services.AddHostedService(services => services.GetRequiredService<MessageRetention>());
+        builder.Services.AddHosted<MessageRetention>();
         builder.Services.AddHealthChecks().Add(new HealthCheckRegistration(
             "postgres",
             services => new PostgresCheck(services.GetRequiredService<NpgsqlDataSource>(), needsWrites),

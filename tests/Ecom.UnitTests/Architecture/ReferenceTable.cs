@@ -26,7 +26,7 @@ internal static class ReferenceTable
         ["Ecom.ServiceDefaults"] = [],
         ["Ecom.Client"] = [],
         ["Ecom.Simulator"] = ["Ecom.Client"],
-        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Simulator", "Ecom.Contracts", "Ecom.Features"],
+        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Simulator", "Ecom.Contracts"],
         ["Ecom.Lab"] =
         [
             "Ecom.Cli", "Ecom.Client", "Ecom.Simulator", "Ecom.Algorithms", "Ecom.Algorithms.Trees", "Ecom.Features",

@@ -1,17 +1,22 @@
-using Ecom.Features.Online;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Storage;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Routing;
 
-namespace Ecom.Fraud.Endpoints;
+namespace Ecom.ServiceDefaults.Online;
 
 /// <summary>What operations watch and start: generations of what Redis remembers.</summary>
-internal static class GenerationEndpoints
+public static class GenerationEndpoints
 {
     private const int MostVerified = 100_000;
 
-    public static void MapGenerations(this IEndpointRouteBuilder app)
+    /// <summary>Maps <c>/v1/generations</c>.</summary>
+    /// <param name="app">The service.</param>
+    /// <param name="source">What a rebuild reads, for the reference page: "history".</param>
+    public static void MapGenerations(this IEndpointRouteBuilder app, string source)
     {
         app.MapGet("/v1/generations", GetGenerations)
             .WithName(nameof(GetGenerations))
@@ -19,7 +24,7 @@ internal static class GenerationEndpoints
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/generations", BeginGeneration)
             .WithName(nameof(BeginGeneration))
-            .WithSummary("Rebuilds online state from decisions and the event log; verify: entities to compare.")
+            .WithSummary($"Rebuilds online state from {source}; verify is how many entities to compare.")
             .RequireScope(Scopes.Ops);
     }
 
@@ -30,17 +35,16 @@ internal static class GenerationEndpoints
     private static async Task<Results<Accepted<IReadOnlyList<Generation>>, ValidationProblem>> BeginGeneration(
         Generations generations,
         RedisEpoch epochs,
-        OnlineFeatures online,
+        GenerationWatch watch,
         CancellationToken cancellation,
         int verify = 0)
     {
         if (verify is < 0 or > MostVerified)
         {
-            return TypedResults.ValidationProblem(
-                new Dictionary<string, string[]> { ["verify"] = [$"Must be 0 to {MostVerified}."] });
+            return Refusals.Field("verify", $"Must be 0 to {MostVerified}.");
         }
 
-        await generations.BeginAsync(online.Set.Version, await epochs.ReadAsync(), verify, cancellation);
+        await generations.BeginAsync(watch.Definitions, await epochs.ReadAsync(), verify, cancellation);
         return TypedResults.Accepted("/v1/generations", await generations.ListAsync(cancellation));
     }
 }
