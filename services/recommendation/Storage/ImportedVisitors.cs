@@ -37,7 +37,9 @@ internal sealed class ImportedVisitors(IConnectionMultiplexer redis, TimeProvide
         var database = redis.GetDatabase();
         var oldest = await database.SortedSetRangeByRankWithScoresAsync(WaitingKey, 0, 0);
         var newest = await database.SortedSetRangeByRankWithScoresAsync(WaitingKey, -1, -1);
-        if (newest.Length == 1 && (AgeOf(newest[0]) >= quiet || AgeOf(oldest[0]) >= longest))
+
+        // The first visitor may come between the two reads.
+        if (oldest is [var first] && newest is [var last] && (AgeOf(last) >= quiet || AgeOf(first) >= longest))
         {
             await database.KeyRenameAsync(WaitingKey, TakenKey, When.NotExists);
         }
