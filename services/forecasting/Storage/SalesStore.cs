@@ -108,7 +108,9 @@ internal sealed class SalesStore
     /// <summary>Notes that an order is void, whether its lines are here already or come later.</summary>
     public async Task CancelAsync(string orderId, CancellationToken cancellation)
     {
-        const string Its = "product_id in (select product_id from order_lines where order_id = @orderId)";
+        // Imported lines never lowered the stock.
+        const string Its =
+            "product_id in (select product_id from order_lines where order_id = @orderId and imported_at is null)";
         var sql = $"""
             insert into cancelled_orders (order_id) values (@orderId) on conflict do nothing;
             {StockStore.FollowSales(Its)}
