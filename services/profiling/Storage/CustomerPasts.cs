@@ -77,7 +77,7 @@ internal static class CustomerPasts
                 union all
                 select customer_id, 'b:' || anonymous_id from customer_browsers where customer_id = any($1)
             ) owners
-            join active_hours using (owner) where hour > $2
+            cross join lateral (select * from active_hours where owner = owners.owner and hour > $2 offset 0) as active
             """;
 
         var visits = new Dictionary<string, List<CustomerVisit>>();

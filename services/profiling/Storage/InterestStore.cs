@@ -18,14 +18,17 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
     // Sent back after all: the order said something, but not that more of it is wanted.
     private const double Returned = -1.2;
 
-    // Shares of less than a hundredth are left out.
+    // Shares of less than a hundredth are left out. "offset 0" keeps the look-ups by owner: for a batch of customers
+    // the planner would rather read a whole table of a million rows.
     private const string Liking = """
         with owners as (
             select customer_id, 'c:' || customer_id as owner from unnest(@Ids) as customer_id
             union all
             select customer_id, 'b:' || anonymous_id from customer_browsers where customer_id = any(@Ids)
         ), said as (
-            select customer_id, product_id, weight * @fade as weight from owners join touched_products using (owner)
+            select customer_id, product_id, weight * @fade as weight
+            from owners cross join lateral (
+                select product_id, weight from touched_products where owner = owners.owner offset 0) as touched
             union all
             select customer_id, unnest(products),
                    power(0.5, date_part('epoch', @now - placed_at) / 86400 / @halfLife)
@@ -63,7 +66,9 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
         ), habits as (
             select customer_id, mode() within group (order by extract(hour from hour at time zone @zone)) as hour,
                    mode() within group (order by device) as device
-            from owners join active_hours using (owner) group by customer_id
+            from owners cross join lateral (
+                select hour, device from active_hours where owner = owners.owner offset 0) as active
+            group by customer_id
         )
         select customer_id, jsonb_build_object(
             'categories', coalesce(categories, '{}'), 'brands', coalesce(brands, '{}'), 'priceLevel', price_level,

@@ -55,6 +55,22 @@ public sealed class ProfilingPlanTests(Backends backends)
     }
 
     [Fact]
+    public async Task A_full_batch_of_customers_reads_only_their_own_hours_and_products()
+    {
+        await RunAsync("""
+            insert into active_hours (owner, hour, views, carts, searches)
+            select owner, hour - interval '1 day', 1, 1, 0 from active_hours;
+            insert into touched_products select owner, 'milk', 1 from touched_products;
+            analyze active_hours, touched_products;
+            """);
+        string[] batch = [.. Enumerable.Range(1, 500).Select(number => $"c{number}")];
+        await using var connection = await Database.OpenConnectionAsync();
+
+        // These two tables have twice as many rows as any other.
+        await AssertCheapAsync<InterestStore>(store => store.ReadAsync(connection, batch, default), most: Many);
+    }
+
+    [Fact]
     public async Task A_day_of_the_shop_makes_all_profiles_again_once()
     {
         var changed = Get<ChangedCustomers>();
