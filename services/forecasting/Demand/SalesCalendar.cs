@@ -10,8 +10,9 @@ namespace Ecom.Forecasting.Demand;
 internal sealed class SalesCalendar(
     IReadOnlyList<Promotion> promotions, IReadOnlyDictionary<(string Category, DateOnly Day), double> seen)
 {
-    /// <summary>When a promotion was last told or changed.</summary>
-    public DateTimeOffset? ChangedAt { get; } = promotions.Max(promotion => (DateTimeOffset?)promotion.UpdatedAt);
+    /// <summary>Differs once a promotion was told, changed or deleted.</summary>
+    public int Fingerprint => promotions.Aggregate(0, (hash, one) => HashCode.Combine(
+        hash, one.Category, string.Join('\n', one.Products ?? []), one.FirstDay, one.LastDay, one.Discount));
 
     /// <summary>Price of a product on a day, over its list price of today.</summary>
     public double RatioOn(DateOnly day, ProductPrices product) =>

@@ -46,13 +46,12 @@ internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
 }
 
 /// <summary>
-/// Learns from all products, again when sales up to the last whole day, prices, or told promotions and events have
-/// changed.
+/// Learns from all products, from scratch on each new day and when sales up to the last whole day, prices, categories,
+/// or told promotions and events have changed.
 /// </summary>
 internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandForecaster forecaster)
 {
-    private (DateOnly Origin, long Lines, long Prices, DateTimeOffset? Promotions, (int, DateTimeOffset?) Events)
-        _learntFrom;
+    private (DateOnly Origin, long Lines, long Prices, int Promotions, (int, DateTimeOffset?) Events) _learntFrom;
 
     private ShopKnowledge _knowledge = ShopKnowledge.None;
 
@@ -64,8 +63,8 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
         var state = (
             origin,
             shop.Lines.Values.Sum(),
-            await prices.CountChangesAsync(cancellation),
-            shop.Calendar.ChangedAt,
+            await prices.ReadFingerprintAsync(cancellation),
+            shop.Calendar.Fingerprint,
             shop.Events.Version);
         if (state != _learntFrom)
         {

@@ -6,8 +6,9 @@ using Npgsql;
 namespace Ecom.Forecasting.Storage;
 
 /// <summary>
-/// Tells when forecasts come out much worse than they did: table <c>accuracy_falls</c>. Nothing needs to be trained
-/// again: each run learns from all sales. But somebody should look for what has changed in the shop or in its data.
+/// Tells when forecasts come out much worse than they did: table <c>accuracy_falls</c>. A fall shows with a new day of
+/// sales, so the run that finds it has just learnt from scratch. But somebody should look for what has changed in the
+/// shop or in its data.
 /// </summary>
 internal sealed class AccuracyFalls(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
 {

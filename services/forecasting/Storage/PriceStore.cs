@@ -53,9 +53,16 @@ internal sealed class PriceStore(
             seen.ToDictionary(sale => (sale.Category, sale.Day), sale => sale.Ratio));
     }
 
-    /// <summary>List prices and costs told so far, of all products.</summary>
-    public Task<long> CountChangesAsync(CancellationToken cancellation) =>
-        database.ExecuteScalarAsync<long>("select count(*) from price_changes", null, cancellation);
+    /// <summary>Differs once a list price or a category was told or corrected.</summary>
+    public Task<long> ReadFingerprintAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            select (select coalesce(sum(hashtext((product_id, changed_at, price)::text)), 0) from price_changes)
+                 + (select coalesce(sum(hashtext((product_id, category, price)::text)), 0) from products)
+            """;
+
+        return database.ExecuteScalarAsync<long>(Sql, null, cancellation);
+    }
 
     /// <summary>What is known of products' prices, by id.</summary>
     public async Task<IReadOnlyDictionary<string, ProductPrices>> ReadAsync(

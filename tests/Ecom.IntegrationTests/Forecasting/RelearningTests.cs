@@ -1,0 +1,144 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Dapper;
+using Ecom.Contracts;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using Xunit;
+using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
+
+namespace Ecom.IntegrationTests.Forecasting;
+
+/// <summary>What was learnt follows what the shop takes back. Drinks sold double in one week of each four.</summary>
+public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+{
+    private RunningForecasting _shop = null!;
+
+    public async Task InitializeAsync()
+    {
+        _shop = await StartAsync(backends, null, ("Forecasting:RefreshInterval", "30.00:00:00"));
+        await RunAsync("""
+            insert into order_lines (order_id, product_id, placed_at, day, units, revenue)
+            select product || back, product, @LastDay - make_interval(days => back), @LastDay::date - back,
+                   usual * case when usual < 20 and back % 28 between 14 and 20 then 2 else 1 end, 0
+            from (values ('tea', 10), ('green', 6), ('mint', 2), ('pen', 30), ('ink', 20)) as sold (product, usual),
+                 generate_series(0, 111) as back
+            """);
+        foreach (var product in new[] { "tea", "green", "mint" })
+        {
+            await ListAsync(product, "Drinks", 1000, daysBack: 200);
+        }
+
+        foreach (var back in new[] { 14, 42, 70, 98 })
+        {
+            await PromoteAsync($"week-{back}", back);
+        }
+    }
+
+    public async Task DisposeAsync() => await _shop.DisposeAsync();
+
+    [Fact]
+    public async Task A_deleted_promotion_is_forgotten_at_once()
+    {
+        var right = await LearnAsync();
+        await PromoteAsync("mistake", daysBack: 28);
+        await PromoteAsync("week-14", daysBack: 14);
+        Assert.NotEqual(right, await LearnAsync(), 0.01);
+
+        using var deleted = await _shop.Service.CreateClient("ops").DeleteAsync("/v1/promotions/mistake");
+
+        Assert.Equal(right, await LearnAsync(), 1e-9);
+    }
+
+    [Fact]
+    public async Task A_corrected_price_counts_at_once()
+    {
+        var right = await LearnAsync();
+        await ListAsync("tea", "Drinks", 500, daysBack: 10);
+        Assert.NotEqual(right, await LearnAsync(), 0.01);
+
+        await ListAsync("tea", "Drinks", 1000, daysBack: 10);
+
+        Assert.Equal(right, await LearnAsync(), 1e-9);
+    }
+
+    [Fact]
+    public async Task Another_category_counts_at_once()
+    {
+        var before = await LearnAsync();
+        await ListAsync("tea", "Office", 1000, daysBack: 0);
+        var moved = await LearnAsync();
+
+        await _shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
+
+        Assert.NotEqual(before, moved);
+        Assert.Equal(await LearnAsync(), moved, 1e-9);
+    }
+
+    [Fact]
+    public async Task The_run_that_finds_a_fall_in_accuracy_has_learnt_from_scratch()
+    {
+        var before = await LearnAsync();
+
+        // Nothing that is watched changes: only learning from all sales again finds the larger effect.
+        await RunAsync("""
+            update order_lines set units = 2 * units
+            where product_id not in ('pen', 'ink') and (@LastDay::date - day) % 28 between 14 and 20;
+            insert into forecast_records
+            select 'tea', @LastDay::date - 27 - back, 'mean', case when back < 7 then 140 else 252 end,
+                   280, 0, 900, 0, 900, case when back > 6 then 280 end, false
+            from generate_series(0, 60) as back
+            """);
+        await _shop.PassAsync(days: 1);
+        var after = await LearnAsync();
+
+        await Eventually.BeTrueAsync(async () => await _shop.CountAsync("accuracy_falls") == 1);
+        await _shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
+        Assert.NotEqual(before, after, 0.01);
+        Assert.Equal(await LearnAsync(), after, 1e-9);
+    }
+
+    // What a quarter off does to the demand for tea.
+    private async Task<double> LearnAsync()
+    {
+        await _shop.ForecastAllAsync();
+        await using var connection = await OpenAsync();
+        return await connection.QuerySingleAsync<double>(
+            "select power(0.75, elasticity) * advertising from forecasts where product_id = 'tea'");
+    }
+
+    private async Task PromoteAsync(string id, int daysBack)
+    {
+        _shop.Clock.Now += TimeSpan.FromMinutes(1);
+        var lastDay = DateOnly.FromDateTime(LastDay.Date).AddDays(-daysBack);
+        using var told = await _shop.Service.CreateClient("ops").PutAsJsonAsync(
+            $"/v1/promotions/{id}",
+            new { category = "Drinks", discount = 0.25, firstDay = lastDay.AddDays(-6), lastDay },
+            JsonSerializerOptions.Web);
+        Assert.True(told.IsSuccessStatusCode, await told.Content.ReadAsStringAsync());
+    }
+
+    private async Task ListAsync(string product, string category, long price, int daysBack)
+    {
+        var told = _shop.Product(product, stock: null) with
+        {
+            Category = category,
+            Price = new Money { Amount = price, Currency = "GBP", BaseAmount = price, BaseCurrency = "GBP" },
+            ChangedAt = LastDay.AddDays(-daysBack),
+        };
+        await _shop.PublishAsync(told);
+        await Eventually.BeTrueAsync(async () =>
+            await _shop.CountAsync($"products where version = {told.Version}") > 0);
+    }
+
+    private async Task RunAsync(string sql)
+    {
+        await using var connection = await OpenAsync();
+        await connection.ExecuteAsync(sql, new { LastDay });
+    }
+
+    private ValueTask<NpgsqlConnection> OpenAsync() =>
+        _shop.Service.Services.GetRequiredService<NpgsqlDataSource>().OpenConnectionAsync();
+}
