@@ -25,10 +25,57 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
         values (gen_random_uuid(), 'coffee', 40, 2, 1, 9, 42, 7, 0.95, 'accepted', '2026-11-02Z', '2026-11-03Z', 'Ann');
         """;
 
+    // The release forecast four a day half an hour ago, and proposed an order.
+    private const string Planned = """
+        insert into forecasts (product_id, origin, method, point, low80, high80, low95, high95, backtests, history_days,
+            next28_days, safety_stock, reorder_point, order_up_to, lead_time_days, service_level, forecasted_at)
+        values ('tea', '2026-11-20', 'theta', array_fill(4, array[28]), array_fill(2, array[28]),
+            array_fill(6, array[28]), array_fill(1, array[28]), array_fill(7, array[28]),
+            '[{"method": "theta", "origins": 4, "rmse": 1.5, "mase": null, "rmsse": null, "wape": 0.3, "bias": 0.1,
+               "coverage80": 0.8, "coverage95": 0.95}]',
+            50, 112, 4, 36, 92, 7, 0.95, '2026-11-21 07:30Z');
+
+        insert into forecast_runs (state, product_cursor, products, finished_at)
+        values ('succeeded', 'tea', 1, '2026-11-21 07:30Z');
+
+        insert into reorder_proposals (proposal_id, product_id, quantity, stock, safety_stock, reorder_point,
+            order_up_to, lead_time_days, service_level, state, proposed_at)
+        values ('0193a000-0000-7000-8000-000000000001', 'tea', 87, 5, 4, 36, 92, 7, 0.95, 'open', '2026-11-21 07:31Z');
+        """;
+
+    [Fact]
+    public async Task A_forecast_and_an_open_proposal_of_the_first_release_open_and_go_on()
+    {
+        var id = Guid.Parse("0193a000-0000-7000-8000-000000000001");
+        await using var shop = await RunningForecasting.StartAsync(
+            backends, database => StoreAsync(database, Stored + Planned));
+        await shop.ReviseAsync();
+
+        var stored = Assert.Single(await shop.ReadAsync<List<Forecast>>("/v1/forecasts"));
+        var open = Assert.Single(await shop.ReadAsync<List<Proposal>>("/v1/reorder-proposals?state=open"));
+        Assert.Equal((112, new Backtest("theta", 4, 1.5)), (stored.Next28Days, stored.Backtest));
+        Assert.Equal(new ForecastDay(new DateOnly(2026, 11, 21), 4, 2, 6, 1, 7), stored.Days[0]);
+        Assert.Equal((id, 87), (open.ProposalId, open.Quantity));
+        using var plot = await shop.Service.CreateClient("read").GetAsync("/v1/products/tea/plot");
+        Assert.True(plot.IsSuccessStatusCode);
+
+        var fresh = await shop.ForecastAsync("tea", f => f.HistoryDays == 56);
+        await shop.ReviseAsync();
+        var revised = Assert.Single(await shop.ReadAsync<List<Proposal>>("/v1/reorder-proposals?state=open"));
+        Assert.Equal(84, fresh.Next28Days, 0.5);
+        Assert.Equal((id, (int)Math.Ceiling(fresh.OrderUpTo - 5)), (revised.ProposalId, revised.Quantity));
+
+        using var accepted = await shop.Service.CreateClient("ops")
+            .PostAsync($"/v1/reorder-proposals/{id}/accept", null);
+        Assert.True(accepted.IsSuccessStatusCode, await accepted.Content.ReadAsStringAsync());
+        Assert.Equal(1, await shop.CountAsync(
+            $"purchase_orders where order_id = '{id}' and quantity = {revised.Quantity}"));
+    }
+
     [Fact]
     public async Task Sales_and_stock_of_the_first_release_are_kept()
     {
-        await using var shop = await RunningForecasting.StartAsync(backends, StoreAsync);
+        await using var shop = await RunningForecasting.StartAsync(backends, database => StoreAsync(database, Stored));
 
         var forecast = await shop.ForecastAsync("tea", f => f.HistoryDays == 56);
         var proposal = Assert.Single(await shop.ReadProposalsAsync(list => list.Count > 0, "?state=open"));
@@ -40,7 +87,7 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal("2026-11-10", order.GetProperty("expectedAt").GetString()![..10]);
     }
 
-    private static async Task StoreAsync(string connectionString)
+    private static async Task StoreAsync(string connectionString, string rows)
     {
         var result = DeployChanges.To
             .PostgresqlDatabase(connectionString)
@@ -53,6 +100,6 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
             .PerformUpgrade();
         Assert.True(result.Successful, result.Error?.Message);
         await using var connection = new NpgsqlConnection(connectionString);
-        await connection.ExecuteAsync(Stored);
+        await connection.ExecuteAsync(rows);
     }
 }
