@@ -30,6 +30,7 @@ internal static class Composition
         builder.Services.AddSingleton<SalesStore>();
         builder.Services.AddSingleton<ForecastStore>();
         builder.Services.AddSingleton<ForecastRecords>();
+        builder.Services.AddSingleton<ForecastWeeks>();
         builder.Services.AddSingleton<AccuracyFalls>();
         builder.Services.AddSingleton<DemandTotals>();
         builder.Services.AddSingleton<PromotionStore>();

@@ -66,6 +66,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             TotalHigh95 = total.High95,
             TotalErrors = [.. selected.Winner.Errors.Select(errors => errors.Take(28).Sum()).Reverse()],
             PlainTotal = _plain.Forecast(series.Units, Math.Min(28, ratios.Length)).Sum(),
+            PlainWeek = _plain.Forecast(series.Units, 7).Sum(),
             PriceRatios = ratios,
             ListRatios = lists,
             Elasticity = response?.Elasticity,
@@ -80,21 +81,31 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             LeadTimeDays = policy.LeadTime,
             ServiceLevel = policy.ServiceLevel,
             UnitsSetAside = sales.UnitsSetAside,
+            OrdersSetAside = sales.OrdersSetAside,
             ForecastedAt = now,
         };
     }
 
-    /// <summary>What a forecast says of corrected days that have not begun, with and without the correction.</summary>
+    /// <summary>
+    /// What a forecast says of the corrected days that it reaches, with and without the correction. The last forecast
+    /// before a correction begins counts; of one that was made later, the first.
+    /// </summary>
     public static IEnumerable<Correction> Corrected(ProductHistory product, ProductForecast forecast) =>
         product.Corrections
-            .Where(correction => correction.FirstDay > forecast.Origin
-                && correction.LastDay <= forecast.Origin.AddDays(forecast.Point.Length) && correction.Factor > 0)
+            .Where(correction => (correction.FirstDay > forecast.Origin || correction.Corrected is null)
+                && correction.FirstDay <= forecast.Origin.AddDays(forecast.Point.Length) && correction.Factor > 0)
             .Select(correction =>
             {
-                var first = correction.FirstDay.DayNumber - forecast.Origin.DayNumber - 1;
-                var last = correction.LastDay.DayNumber - forecast.Origin.DayNumber;
+                var first = Math.Max(0, correction.FirstDay.DayNumber - forecast.Origin.DayNumber - 1);
+                var last = Math.Min(forecast.Point.Length, correction.LastDay.DayNumber - forecast.Origin.DayNumber);
                 var units = forecast.Point[first..last].Sum();
-                return correction with { Corrected = units, Uncorrected = units / correction.Factor };
+                return correction with
+                {
+                    Corrected = units,
+                    Uncorrected = units / correction.Factor,
+                    JudgedFrom = forecast.Origin.AddDays(first + 1),
+                    JudgedUntil = forecast.Origin.AddDays(last),
+                };
             });
 
     // What a unit will be sold for on average.

@@ -10,13 +10,16 @@ internal static class AccuracyEndpoints
 {
     private const int LongestPage = 500;
     private const int MostDays = 400;
+    private const string Horizon = "horizon";
 
     public static void MapAccuracy(this IEndpointRouteBuilder app)
     {
         app.MapGet("/v1/accuracy", GetAccuracy)
             .WithName(nameof(GetAccuracy))
             .WithSummary("Four-week forecasts of the last days (default 90), compared with actual sales. by: "
-                + "shop, category, method, product or day. With the error of a plain mean of eight weeks.")
+                + "shop, category, method, product, day or horizon. With the error of a plain mean of eight weeks.")
+            .WithDescription("day is the day a forecast was made on. horizon compares single weeks, without "
+                + "intervals: group 1 is the first week ahead. With a horizon below 28 days only these are kept.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/accuracy/falls", GetAccuracyFalls)
             .WithName(nameof(GetAccuracyFalls))
@@ -32,6 +35,7 @@ internal static class AccuracyEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<Accuracy>>, ValidationProblem>> GetAccuracy(
         ForecastRecords records,
+        ForecastWeeks weeks,
         Shop shop,
         TimeProvider clock,
         CancellationToken cancellation,
@@ -40,16 +44,18 @@ internal static class AccuracyEndpoints
         int skip = 0,
         int limit = 50)
     {
-        if (!ForecastRecords.Groups.Contains(by) || days is < 1 or > MostDays || skip < 0
+        if ((by != Horizon && !ForecastRecords.Groups.Contains(by)) || days is < 1 or > MostDays || skip < 0
             || limit is < 1 or > LongestPage)
         {
             return Refused.Because(
                 "query",
-                $"by {string.Join(", ", ForecastRecords.Groups)}; days 1 to {MostDays}; limit 1 to {LongestPage}, "
-                    + "skip at least 0.");
+                $"by {string.Join(", ", ForecastRecords.Groups)}, {Horizon}; days 1 to {MostDays}; "
+                    + $"limit 1 to {LongestPage}, skip at least 0.");
         }
 
         var from = shop.DayOf(clock.GetUtcNow()).AddDays(-days);
-        return TypedResults.Ok(await records.ReadAsync(by, from, skip, limit, cancellation));
+        return TypedResults.Ok(by == Horizon
+            ? await weeks.ReadAsync(from, skip, limit, cancellation)
+            : await records.ReadAsync(by, from, skip, limit, cancellation));
     }
 }

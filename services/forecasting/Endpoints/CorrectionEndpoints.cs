@@ -17,6 +17,8 @@ internal static class CorrectionEndpoints
         app.MapGet("/v1/corrections", GetCorrections)
             .WithName(nameof(GetCorrections))
             .WithSummary("Corrections, newest first: who made them, why, and whether they helped.")
+            .WithDescription("hasHelped compares corrected and uncorrected with judgedSold, on the days that were "
+                + "forecast: judgedFrom to judgedUntil.")
             .RequireScope(Scopes.Read);
         app.MapPost("/v1/products/{productId}/corrections", PostCorrection)
             .WithName(nameof(PostCorrection))

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Storage;
 
@@ -30,11 +31,22 @@ internal sealed record ForecastAnswer
     /// <summary>Intervals of these 28 days together; null in a forecast from before they were kept.</summary>
     public TotalIntervals? Next28DaysIntervals { get; init; }
 
-    /// <summary>Coming days on which a promotion is planned, which the forecast counts with.</summary>
+    /// <summary>Coming days on which a promotion is planned.</summary>
     public required int PromotedDays { get; init; }
+
+    /// <summary>Coming days with a promotion or a planned price that the forecast cannot count with.</summary>
+    public required int DaysOfUnknownEffect { get; init; }
+
+    /// <summary>Says so in words; null if there are no such days.</summary>
+    public string? Warning => DaysOfUnknownEffect == 0 ? null
+        : "The effect of the planned promotion or price is unknown: prices changed too rarely to tell. Units are "
+            + "forecast as at today's list price. Tell past promotions, or correct these days by hand.";
 
     /// <summary>Units of unusually large orders that the forecast leaves out; null without any.</summary>
     public int? UnitsSetAside { get; init; }
+
+    /// <summary>The ten largest of these orders, the largest first; null without any.</summary>
+    public IReadOnlyList<OrderSetAside>? OrdersSetAside { get; init; }
 
     public required IReadOnlyList<ForecastDay> Days { get; init; }
 
@@ -68,7 +80,11 @@ internal sealed record ForecastAnswer
             }
                 ? new TotalIntervals(low80, high80, low95, high95) : null,
             PromotedDays = forecast.Discounts.Count(off => off > 0),
+            DaysOfUnknownEffect =
+                forecast.Elasticity is null ? forecast.PriceRatios?.Count(ratio => ratio != 1) ?? 0 : 0,
             UnitsSetAside = forecast.UnitsSetAside == 0 ? null : forecast.UnitsSetAside,
+            OrdersSetAside = JsonSerializer.Deserialize<List<OrderSetAside>>(
+                forecast.OrdersSetAside ?? "null", JsonSerializerOptions.Web),
             Days = [.. forecast.Point.Select((point, index) => new ForecastDay(
                 forecast.Origin.AddDays(index + 1),
                 point,
@@ -84,3 +100,6 @@ internal sealed record ForecastAnswer
         };
     }
 }
+
+/// <summary>An unusually large order, with its units of the product.</summary>
+internal sealed record OrderSetAside(string OrderId, DateOnly Day, int Units);

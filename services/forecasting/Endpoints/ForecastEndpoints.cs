@@ -15,6 +15,8 @@ internal static class ForecastEndpoints
         app.MapGet("/v1/products/{productId}/forecast", GetForecast)
             .WithName(nameof(GetForecast))
             .WithSummary("Expected demand of a product, day by day, with 80 % and 95 % intervals and the back-test.")
+            .WithDescription("daysOfUnknownEffect have a promotion or a planned price that the forecast cannot count "
+                + "with; warning says why. ordersSetAside names the ten largest one-off orders that it leaves out.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/plot", GetPlot)

@@ -18,6 +18,7 @@ internal sealed partial class ForecastJob(
     ShopModel shopModel,
     ForecastStore forecasts,
     ForecastRecords records,
+    ForecastWeeks weeks,
     AccuracyFalls falls,
     CorrectionStore corrections,
     DemandForecaster forecaster,
@@ -73,6 +74,7 @@ internal sealed partial class ForecastJob(
 
         await forecasts.FinishRunAsync(run.RunId, cancellation);
         await records.CompareAsync(origin, cancellation);
+        await weeks.CompareAsync(origin, cancellation);
         if (await falls.FindAsync(run.RunId, origin, cancellation) is { } fall)
         {
             LogFall(fall.Accuracy, fall.Expected);

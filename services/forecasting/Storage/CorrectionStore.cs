@@ -30,7 +30,12 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
             select *, case when last_day < @today then (
                 select coalesce(sum(units), 0)::bigint from order_lines
                 where product_id = corrections.product_id and day between first_day and last_day
-                  and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)) end as sold
+                  and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)) end as sold,
+                case when judged_until < @today then (
+                    select coalesce(sum(units), 0)::bigint from order_lines
+                    where product_id = corrections.product_id and day between judged_from and judged_until
+                      and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id))
+                end as judged_sold
             from corrections
             where @productId is null or product_id = @productId
             order by made_at desc, correction_id
@@ -55,7 +60,9 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
                   and correction_id <> @CorrectionId)
             on conflict (correction_id) do update
             set factor = excluded.factor, reason = excluded.reason, made_at = excluded.made_at,
-                made_by = excluded.made_by
+                made_by = excluded.made_by,
+                corrected = case when corrections.factor = excluded.factor then corrections.corrected end,
+                uncorrected = case when corrections.factor = excluded.factor then corrections.uncorrected end
             """;
 
         return await database.ExecuteAsync(Sql, correction, cancellation) > 0;
@@ -75,8 +82,10 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
         {
             await database.ExecuteAsync(
                 """
-                update corrections set uncorrected = @Uncorrected, corrected = @Corrected
-                where correction_id = @CorrectionId
+                update corrections
+                set uncorrected = @Uncorrected, corrected = @Corrected, judged_from = @JudgedFrom,
+                    judged_until = @JudgedUntil
+                where correction_id = @CorrectionId and factor = @Factor
                 """,
                 corrections,
                 cancellation);
@@ -106,19 +115,29 @@ internal sealed record Correction
     /// <summary>Client of the key that made it.</summary>
     public required string MadeBy { get; init; }
 
-    /// <summary>Units that were forecast without it; null until there was a forecast of its days.</summary>
+    /// <summary>First of its days that were forecast, on which it is judged; null until there are any.</summary>
+    public DateOnly? JudgedFrom { get; init; }
+
+    /// <summary>Last of these days: before its own last day if it is longer than the horizon.</summary>
+    public DateOnly? JudgedUntil { get; init; }
+
+    /// <summary>Units sold on the judged days; null until they are over.</summary>
+    public long? JudgedSold { get; init; }
+
+    /// <summary>Units that were forecast for the judged days without it.</summary>
     public double? Uncorrected { get; init; }
 
-    /// <summary>Units that were forecast with it.</summary>
+    /// <summary>Units that were forecast for them with it.</summary>
     public double? Corrected { get; init; }
 
     /// <summary>Units sold on its days; null until they are over.</summary>
     public long? Sold { get; init; }
 
     /// <summary>
-    /// Whether the forecast was nearer with it than without; null until its days are over, and for a factor of 0.
+    /// Whether the forecast was nearer with it than without; null until the judged days are over, and for a factor
+    /// of 0.
     /// </summary>
-    public bool? HasHelped => Sold is { } sold && Uncorrected is { } before && Corrected is { } after
+    public bool? HasHelped => JudgedSold is { } sold && Uncorrected is { } before && Corrected is { } after
         ? Math.Abs(after - sold) < Math.Abs(before - sold)
         : null;
 }

@@ -7,7 +7,7 @@ namespace Ecom.Forecasting.Storage;
 /// <summary>Forecasts of four weeks that are kept, and what came: table <c>forecast_records</c>.</summary>
 internal sealed class ForecastRecords(NpgsqlDataSource database, Shop shop)
 {
-    private const int KeptDays = 400;
+    public const int KeptDays = 400;
 
     /// <summary>What accuracy can be told by.</summary>
     public static IReadOnlyList<string> Groups { get; } = ["shop", "category", "method", "product", "day"];
@@ -105,14 +105,14 @@ internal sealed class ForecastRecords(NpgsqlDataSource database, Shop shop)
 }
 
 /// <summary>
-/// Forecasts of four weeks against what came, without products that were out of stock. Shares are fractions.
+/// Forecasts against what came, without products that were out of stock. Shares are fractions.
 /// </summary>
 internal sealed record Accuracy
 {
-    /// <summary>Product, category, method or day of the forecasts; "shop" for all.</summary>
+    /// <summary>Product, category, method, day of the forecasts or week ahead; "shop" for all.</summary>
     public required string Group { get; init; }
 
-    /// <summary>Forecasts whose four weeks are over.</summary>
+    /// <summary>Forecasts whose days are over.</summary>
     public required int Forecasts { get; init; }
 
     public required long Sold { get; init; }
@@ -128,9 +128,9 @@ internal sealed record Accuracy
     /// <summary>Above 0: too much was expected.</summary>
     public double? Bias { get; init; }
 
-    /// <summary>Share within the 80 % interval.</summary>
-    public required double Within80 { get; init; }
+    /// <summary>Share within the 80 % interval; null for a single week, which has none.</summary>
+    public double? Within80 { get; init; }
 
     /// <summary>Share within the 95 % interval.</summary>
-    public required double Within95 { get; init; }
+    public double? Within95 { get; init; }
 }

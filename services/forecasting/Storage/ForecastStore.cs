@@ -19,12 +19,12 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             history_days, next28_days, safety_stock, reorder_point, order_up_to, lead_time_days,
             service_level, units_set_aside, forecasted_at, run_id, price_ratios, total_low80, total_high80,
             total_low95, total_high95, elasticity, elasticity_deviation, elasticity_own_share, expected_price,
-            list_ratios, total_errors, advertising, sold_until)
+            list_ratios, total_errors, advertising, sold_until, orders_set_aside)
         values (@ProductId, @Origin, @Method, @Point, @Low80, @High80, @Low95, @High95, @Backtests::jsonb,
             @HistoryDays, @Next28Days, @SafetyStock, @ReorderPoint, @OrderUpTo, @LeadTimeDays,
             @ServiceLevel, @UnitsSetAside, @ForecastedAt, @RunId, @PriceRatios, @TotalLow80, @TotalHigh80,
             @TotalLow95, @TotalHigh95, @Elasticity, @ElasticityDeviation, @ElasticityOwnShare, @ExpectedPrice,
-            @ListRatios, @TotalErrors, @Advertising, @SoldUntil)
+            @ListRatios, @TotalErrors, @Advertising, @SoldUntil, @OrdersSetAside::jsonb)
         on conflict (product_id) do update
         set origin = excluded.origin, method = excluded.method, point = excluded.point, low80 = excluded.low80,
             high80 = excluded.high80, low95 = excluded.low95, high95 = excluded.high95,
@@ -32,7 +32,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             next28_days = excluded.next28_days, safety_stock = excluded.safety_stock,
             reorder_point = excluded.reorder_point, order_up_to = excluded.order_up_to,
             lead_time_days = excluded.lead_time_days, service_level = excluded.service_level,
-            units_set_aside = excluded.units_set_aside,
+            units_set_aside = excluded.units_set_aside, orders_set_aside = excluded.orders_set_aside,
             forecasted_at = excluded.forecasted_at, run_id = excluded.run_id,
             price_ratios = excluded.price_ratios, total_low80 = excluded.total_low80,
             total_high80 = excluded.total_high80, total_low95 = excluded.total_low95,
@@ -60,6 +60,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         var repriced = await FindRepricedAsync(connection, forecasts, cancellation);
         await connection.ExecuteAsync(Save, forecasts, cancellation);
         await ForecastRecords.AddAsync(connection, forecasts, cancellation);
+        await ForecastWeeks.AddAsync(connection, forecasts, cancellation);
         await connection.ExecuteAsync(Progress, new { runId, cursor, forecasts.Count }, cancellation);
         await outbox.AddAsync(
             connection,

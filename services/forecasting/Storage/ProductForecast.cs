@@ -50,6 +50,9 @@ internal sealed record ProductForecast
     /// <summary>What the plain mean of eight weeks says of the next 28 days; kept with the records.</summary>
     public double PlainTotal { get; init; }
 
+    /// <summary>What it says of any one week.</summary>
+    public double PlainWeek { get; init; }
+
     /// <summary>Planned price of each day over the list price; null in a forecast from before this column.</summary>
     public double[]? PriceRatios { get; init; }
 
@@ -89,6 +92,9 @@ internal sealed record ProductForecast
     /// <summary>Units of unusually large orders that it leaves out.</summary>
     public required int UnitsSetAside { get; init; }
 
+    /// <summary>The largest of these orders, as JSON; null without any, and in one from before this column.</summary>
+    public string? OrdersSetAside { get; init; }
+
     public required DateTimeOffset ForecastedAt { get; init; }
 
     /// <summary>From the catalogue, where the forecast is read.</summary>
@@ -115,6 +121,9 @@ internal sealed record ProductSales
 
     /// <summary>Units of unusually large orders, which are not in <see cref="Units"/>.</summary>
     public required int UnitsSetAside { get; init; }
+
+    /// <summary>The largest of these orders, as JSON; null without any.</summary>
+    public string? OrdersSetAside { get; init; }
 
     /// <summary>Last day on which the catalogue sells it; null if no end is known.</summary>
     public DateOnly? LastDay { get; init; }

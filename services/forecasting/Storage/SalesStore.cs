@@ -15,6 +15,7 @@ internal sealed class SalesStore
     private const string Bulk = "10";
     private const string UsualShare = "0.8";
     private const string FewOrders = "5";
+    private const string MostNamed = "10";
 
     private const int MostOrders = 256;
 
@@ -28,7 +29,7 @@ internal sealed class SalesStore
             order by product_id
             limit @count
         ), lines as (
-            select product_id, day, units
+            select product_id, day, units, order_id
             from order_lines
             join chosen using (product_id)
             where day between @From and @To
@@ -44,17 +45,27 @@ internal sealed class SalesStore
             select product_id, day,
                    coalesce(sum(units) filter (where units <= most), 0) as units,
                    count(*) filter (where units <= most) as orders,
-                   coalesce(sum(units) filter (where units > most), 0) as set_aside
+                   coalesce(sum(units) filter (where units > most), 0) as set_aside,
+                   jsonb_agg(jsonb_build_object('orderId', order_id, 'day', day, 'units', units))
+                       filter (where units > most) as large
             from lines
             join usual using (product_id)
             group by product_id, day
+        ), sales as (
+            select product_id, array_agg(day order by day) as days, array_agg(units order by day) as units,
+                   array_agg(orders order by day) as orders, sum(set_aside)::int as units_set_aside,
+                   jsonb_path_query_array(jsonb_agg(large) filter (where large is not null), '$[*][*]') as large,
+                   (select ((available_until - interval '1 microsecond') at time zone @zone)::date
+                    from products where products.product_id = daily.product_id) as last_day
+            from daily
+            group by product_id
         )
-        select product_id, array_agg(day order by day) as days, array_agg(units order by day) as units,
-               array_agg(orders order by day) as orders, sum(set_aside)::int as units_set_aside,
-               (select ((available_until - interval '1 microsecond') at time zone @zone)::date
-                from products where products.product_id = daily.product_id) as last_day
-        from daily
-        group by product_id
+        select product_id, days, units, orders, units_set_aside, last_day,
+               (select jsonb_agg(one order by one -> 'units' desc, one -> 'day' desc)
+                from (select one from jsonb_array_elements(large) as named (one)
+                      order by one -> 'units' desc, one -> 'day' desc
+                      limit {MostNamed}) as largest) as orders_set_aside
+        from sales
         order by product_id
         """;
 

@@ -43,8 +43,12 @@ public sealed partial class ForecastingPlanTests
         await AssertCheapAsync<AccuracyFalls>(falls => falls.ReadAsync(Page, Page, default));
         await AssertCheapAsync<AccuracyFalls>(falls => falls.FindAsync(1, _today, default));
         await AssertCheapAsync<ForecastRecords>(records => records.CompareAsync(_today, default));
+        await AssertCheapAsync<ForecastWeeks>(weeks => weeks.ReadAsync(_today.AddDays(-35), 0, Page, default));
         await AssertCheapAsync<ForecastRecords>(
             records => records.ReadAsync("method", _today.AddDays(-35), 0, Page, default));
+
+        // Twenty weeks are due, and for each the 200 cancellations are too few for their index to be used.
+        await AssertCheapAsync<ForecastWeeks>(weeks => weeks.CompareAsync(_today, default), most: 4 * Most);
     }
 
     [Fact]

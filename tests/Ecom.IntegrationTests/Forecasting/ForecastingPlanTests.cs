@@ -60,6 +60,11 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         select 'p' || i, current_date - back, 'mean', 1, 1, 1, 1, 1, 1, case when back > 28 then 1 end, false
         from (select i, 100 + i % 300 from generate_series(1, {Many}) i
               union all select i, back from generate_series(1, 5) i, generate_series(0, 99) back) as made (i, back);
+        insert into forecast_weeks
+        select origin, product_id, array[1, 1, 1, 1], 1,
+               array_fill(1, array[least(4, (current_date - 1 - origin) / 7)]),
+               case when origin >= current_date - 28 then origin + 7 * ((current_date - 1 - origin) / 7 + 1) end
+        from forecast_records;
         insert into accuracy_falls select current_date - i, 0.5, 0.8 from generate_series(1, {Many}) i;
         insert into corrections
         select gen_random_uuid(), 'p' || i, 2, current_date - 9, current_date - 2, '', now() - i * interval '1 minute',
