@@ -40,7 +40,7 @@ internal sealed record ForecastAnswer
     /// <summary>Says so in words; null if there are no such days.</summary>
     public string? Warning => DaysOfUnknownEffect == 0 ? null
         : "The effect of the planned promotion or price is unknown: prices changed too rarely to tell. Units are "
-            + "forecast as at today's list price. Tell past promotions, or correct these days by hand.";
+            + "forecast as at today's list price. Send past promotions, or correct these days by hand.";
 
     /// <summary>Units of unusually large orders that the forecast leaves out; null without any.</summary>
     public int? UnitsSetAside { get; init; }
