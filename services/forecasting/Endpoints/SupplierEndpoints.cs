@@ -23,6 +23,8 @@ internal static class SupplierEndpoints
             .WithName(nameof(PutSupplier))
             .WithSummary("Sets all of a supplier's terms; what is left out follows the settings. They hold for its "
                 + "products, unless these have terms of their own.")
+            .WithDescription("Lead time and review must be within the horizon of forecasts; the default cover is "
+                + "shortened to what is left of it.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/suppliers/{supplierId}", DeleteSupplier)
             .WithName(nameof(DeleteSupplier))

@@ -103,7 +103,10 @@ internal sealed record SupplyAnswer(
         productId,
         supply?.Supplier,
         supply?.LeadTimeDays ?? options.LeadTimeDays,
-        supply?.CoverDays ?? options.CoverDays,
+        supply?.CoverDays ?? Math.Clamp(
+            options.HorizonDays - options.ReviewDays - (supply?.LeadTimeDays ?? options.LeadTimeDays),
+            0,
+            options.CoverDays),
         supply?.ServiceLevel ?? options.ServiceLevel,
         supply?.MinimumQuantity ?? 1,
         supply?.PackSize ?? 1,

@@ -26,7 +26,7 @@ internal sealed class SupplyTerms(ForecastingOptions options)
         Check(pack is not (< 1 or > MostUnits), "packSize", $"1 to {MostUnits}.");
     }
 
-    /// <summary>Null is as the options say.</summary>
+    /// <summary>Null is as the options say; their cover is shortened to what forecasts reach.</summary>
     public void CheckReach(int? leadTimeDays, double? deviation, int? coverDays)
     {
         Check(leadTimeDays is not < 0, "leadTimeDays", "At least 0.");
@@ -35,12 +35,13 @@ internal sealed class SupplyTerms(ForecastingOptions options)
             deviation is null || (deviation >= 0 && deviation <= options.HorizonDays),
             "leadTimeDeviation",
             $"0 to {options.HorizonDays} days.");
-        var reach = (long)(leadTimeDays ?? options.LeadTimeDays) + options.ReviewDays
-            + (coverDays ?? options.CoverDays);
+        var reach = (long)(leadTimeDays ?? options.LeadTimeDays) + options.ReviewDays + (coverDays ?? 0);
+        var parts = coverDays > 0
+            ? $"Lead time, review ({options.ReviewDays}) and cover"
+            : $"Lead time and review ({options.ReviewDays})";
         Check(
             reach <= options.HorizonDays,
             "leadTimeDays",
-            $"Lead time, review ({options.ReviewDays}) and cover are {reach} days, but forecasts reach "
-                + $"{options.HorizonDays} (Forecasting:HorizonDays).");
+            $"{parts} are {reach} days, but forecasts reach {options.HorizonDays} (Forecasting:HorizonDays).");
     }
 }

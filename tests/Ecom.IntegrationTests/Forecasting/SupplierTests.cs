@@ -83,7 +83,7 @@ public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, 
     {
         (string Body, string Problem)[] cases =
         [
-            ("""{"leadTimeDays":20}""", "forecasts reach 28"),
+            ("""{"leadTimeDays":28}""", "forecasts reach 28"),
             ("""{"leadTimeDays":10}""", "the coverDays of tea"),
             ("""{"leadTimeDeviation":-1}""", "0 to 28 days"),
             ("""{"packSize":0}""", "1 to 1000000"),

@@ -79,7 +79,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
     {
         (string Field, int Value, string Problem)[] cases =
         [
-            ("leadTimeDays", 20, "forecasts reach 28"),
+            ("leadTimeDays", 28, "forecasts reach 28"),
             ("leadTimeDays", int.MaxValue, "forecasts reach 28"),
             ("packSize", 0, "1 to 1000000"),
             ("serviceLevel", 95, "0.5 to 0.9999"),
