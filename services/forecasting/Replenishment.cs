@@ -13,6 +13,7 @@ internal static class Replenishment
         services.AddSingleton<SupplyStore>();
         services.AddSingleton<SupplierStore>();
         services.AddSingleton<ReorderStore>();
+        services.AddSingleton<OrderQuantities>();
         services.AddSingleton<PurchaseOrderStore>();
         services.AddSingleton<StockHealthStore>();
         services.AddHostedService<ReorderJob>();

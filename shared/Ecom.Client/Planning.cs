@@ -101,4 +101,39 @@ public sealed record WhatIfAnswer(PlanOutcome Today, PlanOutcome Changed);
 /// <param name="Margin">Revenue less what the units cost the shop; null if that is unknown.</param>
 /// <param name="Order">Units to order now; null if the stock is unknown.</param>
 public sealed record PlanOutcome(
-    double Units, double UnitsLow80, double UnitsHigh80, long? Revenue, long? Margin, int? Order);
+    double Units, double UnitsLow80, double UnitsHigh80, long? Revenue, long? Margin, int? Order)
+{
+    /// <summary>Lower end of the 95 % interval of the units.</summary>
+    public double? UnitsLow95 { get; init; }
+
+    /// <summary>Upper end of the 95 % interval of the units.</summary>
+    public double? UnitsHigh95 { get; init; }
+
+    /// <summary>Units that are lost before an order can come, which revenue and margin leave out; null if the
+    /// stock is unknown.</summary>
+    public double? UnitsLost { get; init; }
+
+    /// <summary>Lower end of the 80 % interval of the revenue.</summary>
+    public long? RevenueLow80 { get; init; }
+
+    /// <summary>Upper end of the 80 % interval of the revenue.</summary>
+    public long? RevenueHigh80 { get; init; }
+
+    /// <summary>Lower end of the 95 % interval of the revenue.</summary>
+    public long? RevenueLow95 { get; init; }
+
+    /// <summary>Upper end of the 95 % interval of the revenue.</summary>
+    public long? RevenueHigh95 { get; init; }
+
+    /// <summary>Lower end of the 80 % interval of the margin.</summary>
+    public long? MarginLow80 { get; init; }
+
+    /// <summary>Upper end of the 80 % interval of the margin.</summary>
+    public long? MarginHigh80 { get; init; }
+
+    /// <summary>Lower end of the 95 % interval of the margin.</summary>
+    public long? MarginLow95 { get; init; }
+
+    /// <summary>Upper end of the 95 % interval of the margin.</summary>
+    public long? MarginHigh95 { get; init; }
+}

@@ -14,26 +14,20 @@ internal static class BestPrice
 {
     private const int MostTried = 2_000;
 
-    /// <returns>Null if no price keeps to the limits.</returns>
-    public static BestPriceAnswer? Find(
-        WhatIf whatIf, ProductForecast forecast, ProductPrices prices, PriceLimits limits)
+    /// <returns>Of equally good prices the one nearest to today's; null if none keeps to the limits.</returns>
+    public static BestPriceAnswer? Find(WhatIf whatIf, ProductForecast forecast, long today, PriceLimits limits)
     {
-        var (today, cost) = (prices.Price!.Value, prices.Cost!.Value);
         double[] usual = [.. forecast.Discounts.Select(off => 1 - off)];
-        var low = (long)Math.Ceiling(today * (1 - limits.MostChange) / limits.Step);
-        var high = (long)Math.Floor(today * (1 + limits.MostChange) / limits.Step);
-        var stride = Math.Max(1, (high - low) / MostTried);
         (long Price, PlanOutcome Plan)? best = null;
-        for (var at = low; at <= high; at += stride)
+        foreach (var price in PricesAround(today, limits).OrderBy(one => Math.Abs(one - today)))
         {
-            var price = at * limits.Step;
-            if (price < 1 || price - cost < limits.LeastMargin * price)
+            if (price < 1 || price - whatIf.Cost < limits.LeastMargin * price)
             {
                 continue;
             }
 
             var ratio = (double)price / today;
-            var plan = whatIf.With([.. usual.Select(day => day * ratio)], forecast.LeadTimeDays, stock: null);
+            var plan = whatIf.OutcomeOf(whatIf.With([.. usual.Select(day => day * ratio)], forecast.LeadTimeDays));
             if (!(plan.Units > limits.MostUnits) && (best is null || plan.Margin > best.Value.Plan.Margin))
             {
                 best = (price, plan);
@@ -41,8 +35,22 @@ internal static class BestPrice
         }
 
         return best is var (found, outcome)
-            ? new BestPriceAnswer(forecast.ProductId, today, found, whatIf.Today(stock: null), outcome)
+            ? new BestPriceAnswer(forecast.ProductId, today, found, whatIf.OutcomeOf(whatIf.Today), outcome)
             : null;
+    }
+
+    // Where there are too many to try, today's and both ends are still among them.
+    private static IEnumerable<long> PricesAround(long today, PriceLimits limits)
+    {
+        var low = (long)Math.Ceiling(today * (1 - (decimal)limits.MostChange) / limits.Step);
+        var high = (long)Math.Floor(today * (1 + (decimal)limits.MostChange) / limits.Step);
+        var steps = new SortedSet<long> { today / limits.Step, high };
+        for (var at = low; at <= high; at += Math.Max(1, (high - low) / MostTried))
+        {
+            steps.Add(at);
+        }
+
+        return steps.Where(at => at >= low && at <= high).Select(at => at * limits.Step);
     }
 }
 

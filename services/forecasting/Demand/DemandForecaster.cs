@@ -26,7 +26,8 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
         ProductHistory product, ShopDays shop, ShopKnowledge known, DateOnly origin, DateTimeOffset now)
     {
         var (sales, series, prices, supply, _) = product;
-        var policy = PolicyFor(product, origin);
+        var terms = new OrderTerms(options.Value, supply, sales.LastDay) { EconomicDays = EconomicDays(product) };
+        var policy = terms.PolicyFor(origin, options.Value.HorizonDays);
         var response = known.Prices.For(sales.ProductId, prices.Category);
         double[] ratios =
         [
@@ -77,7 +78,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             SafetyStock = stock.SafetyStock,
             ReorderPoint = stock.ReorderPoint,
             OrderUpTo = stock.OrderUpTo,
-            SoldUntil = policy.LastPeriod is not null && supply?.LastDay is null ? sales.LastDay : null,
+            SoldUntil = terms.SoldUntilUnder(policy),
             LeadTimeDays = policy.LeadTime,
             ServiceLevel = policy.ServiceLevel,
             UnitsSetAside = sales.UnitsSetAside,
@@ -114,30 +115,6 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
         var sold = units.Sum();
         var share = sold > 0 ? units.Zip(ratios, (unit, ratio) => unit * ratio).Sum() / sold : ratios.Average();
         return prices.Price is { } price ? (long)Math.Round(price * share) : null;
-    }
-
-    // What was told of the product holds as far as a forecast reaches: the horizon may have been shortened since.
-    private StockPolicyOptions PolicyFor(ProductHistory product, DateOnly origin)
-    {
-        var supply = product.Supply;
-        var reach = options.Value.HorizonDays - options.Value.ReviewDays;
-        var leadTime = Math.Min(supply?.LeadTimeDays ?? options.Value.LeadTimeDays, reach);
-        var cover = Math.Min(supply?.CoverDays ?? EconomicDays(product) ?? options.Value.CoverDays, reach - leadTime);
-
-        // What the catalogue withdraws before a further order could sell is ordered for the last time.
-        var nextOrder = origin.AddDays(leadTime + options.Value.ReviewDays + cover);
-        var lastDay = supply?.LastDay ?? (product.Sales.LastDay <= nextOrder ? product.Sales.LastDay : null);
-        return new StockPolicyOptions
-        {
-            LeadTime = leadTime,
-            LeadTimeDeviation = supply?.LeadTimeDeviation ?? 0,
-            LastPeriod = lastDay is { } last
-                ? Math.Clamp(last.DayNumber - origin.DayNumber, 1, options.Value.HorizonDays)
-                : null,
-            ReviewPeriod = options.Value.ReviewDays,
-            CoverPeriods = lastDay is null ? cover : 0,
-            ServiceLevel = supply?.ServiceLevel ?? options.Value.ServiceLevel,
-        };
     }
 
     // Days of demand that cost least to order at a time; null if too little is known to say.

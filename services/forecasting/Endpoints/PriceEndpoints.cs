@@ -33,11 +33,15 @@ internal static class PriceEndpoints
             .WithName(nameof(PostWhatIf))
             .WithSummary("What another price, a promotion, stock or lead time would do, compared with today's plan. "
                 + "Changes nothing.")
+            .WithDescription("units is demand. unitsLost is the part of it in the lead time that stock and orders "
+                + "under way do not cover; revenue and margin leave it out. Beyond 28 days, intervals are as wide, as "
+                + "a share, as those of the first 28. The cost is the catalogue's, else the supply's unitCost.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/best-price", GetBestPrice)
             .WithName(nameof(GetBestPrice))
             .WithSummary("The list price with the greatest expected margin, at most mostChange (default 0.2) away from "
                 + "today's, with at least leastMargin of the price left and at most mostUnits sold.")
+            .WithDescription("Of equally good prices, the one nearest to today's. Stock sets no limit: mostUnits does.")
             .RequireScope(Scopes.Read);
     }
 
@@ -122,6 +126,7 @@ internal static class PriceEndpoints
         StockStore stock,
         SupplyStore supplies,
         PurchaseOrderStore orders,
+        OrderQuantities quantities,
         IOptions<ForecastingOptions> options,
         CancellationToken cancellation)
     {
@@ -132,8 +137,8 @@ internal static class PriceEndpoints
 
         var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId)
             ?? new ProductPrices { ProductId = productId };
-        var supply = await supplies.FindAsync(productId, cancellation);
-        var whatIf = new WhatIf(forecast, known, options.Value.ReviewDays, supply);
+        var whatIf = new WhatIf(
+            forecast, known, await ReadTermsAsync(productId, supplies, stock, options.Value, cancellation));
         var (first, last) = (forecast.Origin.AddDays(1), forecast.Origin.AddDays(whatIf.Days));
         var reach = whatIf.Days - options.Value.ReviewDays;
         if (change.ProblemOf(first, last, reach, known.Price) is var (field, problem))
@@ -152,24 +157,29 @@ internal static class PriceEndpoints
         }
 
         var onHand = await stock.FindStockAsync(productId, cancellation);
-        var underWay = await orders.ReadUnderWayAsync(productId, cancellation);
+        long underWay = await orders.ReadUnderWayAsync(productId, cancellation);
+        var changed = whatIf.With(
+            change.RatiosOf(forecast, known.Price),
+            change.LeadTimeDays ?? forecast.LeadTimeDays,
+            [.. change.DiscountsOf(forecast).Select(share => share > 0)]);
         return TypedResults.Ok(new WhatIfAnswer(
             productId,
             first,
             last,
-            whatIf.Today(onHand + underWay),
-            whatIf.With(
-                change.RatiosOf(forecast, known.Price),
-                change.LeadTimeDays ?? forecast.LeadTimeDays,
-                (change.Stock ?? onHand) + underWay,
-                [.. change.DiscountsOf(forecast).Select(share => share > 0)]),
+            await OutcomeAsync(whatIf.Today, onHand + underWay),
+            await OutcomeAsync(changed, (change.Stock ?? onHand) + underWay),
             ElasticityAnswer.Of(forecast)));
+
+        async Task<PlanOutcome> OutcomeAsync(ProductForecast plan, long? have) => whatIf.OutcomeOf(
+            plan, have, have is { } units ? await quantities.ReadAsync(plan, units, cancellation) : null);
     }
 
     private static async Task<Results<Ok<BestPriceAnswer>, ValidationProblem, ProblemHttpResult>> GetBestPrice(
         string productId,
         PriceStore prices,
         ForecastStore forecasts,
+        StockStore stock,
+        SupplyStore supplies,
         IOptions<ForecastingOptions> options,
         CancellationToken cancellation,
         double mostChange = 0.2,
@@ -185,9 +195,11 @@ internal static class PriceEndpoints
 
         var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId);
         var forecast = await forecasts.FindAsync(productId, cancellation);
+        var terms = await ReadTermsAsync(productId, supplies, stock, options.Value, cancellation);
         var why = forecast is null ? "There is no forecast of it."
             : known?.Price is not > 0 ? "Its list price is unknown: send it to ingestion (PUT /v1/products)."
-            : known.Cost is null ? "Its cost is unknown: send it to ingestion (\"cost\" of the product)."
+            : (known.Cost ?? terms.Supply?.UnitCost) is null
+                ? "Its cost is unknown: send it to ingestion (\"cost\" of the product), or set unitCost of its supply."
             : forecast.Elasticity is null ? "Its prices, and those of similar products, changed too rarely."
             : null;
         if (why is not null)
@@ -197,9 +209,9 @@ internal static class PriceEndpoints
         }
 
         var best = BestPrice.Find(
-            new WhatIf(forecast!, known!, options.Value.ReviewDays),
+            new WhatIf(forecast!, known!, terms),
             forecast!,
-            known!,
+            known!.Price!.Value,
             new PriceLimits(mostChange, leastMargin, mostUnits, step));
         return best is null
             ? TypedResults.Problem(
@@ -208,6 +220,16 @@ internal static class PriceEndpoints
                 statusCode: StatusCodes.Status422UnprocessableEntity)
             : TypedResults.Ok(best);
     }
+
+    private static async Task<OrderTerms> ReadTermsAsync(
+        string productId,
+        SupplyStore supplies,
+        StockStore stock,
+        ForecastingOptions options,
+        CancellationToken cancellation) => new(
+        options,
+        await supplies.FindAsync(productId, cancellation),
+        await stock.FindLastDayAsync(productId, cancellation));
 
     private static ProblemHttpResult Unknown(string title, string detail) =>
         TypedResults.Problem(title: title, detail: detail, statusCode: StatusCodes.Status404NotFound);

@@ -30,30 +30,11 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
         )
         """;
 
-    // What is bought for the last time can only sell after it has come: what is missing until then is lost.
-    private const string Needed = """
-        select least(
-            case when policy = 'fixed_quantity'
-                 then order_quantity * ceil((floor(reorder_point - have) + 1) / order_quantity)
-                 when policy = 'once' or sold_until is not null
-                 then ceil(order_up_to - greatest(
-                     have, (select sum(units) from unnest(point[:forecasts.lead_time_days]) as units)))
-                 else ceil(order_up_to - have) end,
-            2147483647) as needed
-        """;
-
-    private const string CanBeBoughtOnce = """
-        (origin + forecasts.lead_time_days < last_day and not exists (
-            select from purchase_orders
-            where purchase_orders.product_id = forecasts.product_id and cancelled_at is null
-              and placed_at >= last_day_since))
-        """;
-
     // What has to be ordered by the newest forecast, stock, and what is under way.
     private const string Due = $"""
         with {PurchaseOrderStore.Ordered}, due as (
             select product_id, stock, coalesce(units, 0)::int as under_way, coalesce(late, 0)::int as late, needed::int,
-                   least(pack * ceil(greatest(needed, minimum_quantity) / pack), 2147483647)::int as quantity,
+                   {OrderQuantities.Quantity} as quantity,
                    safety_stock, reorder_point, order_up_to, forecasts.lead_time_days, forecasts.service_level,
                    forecasts.lead_time_days + @ReviewDays as days_to_last,
                    coalesce(last_day, sold_until) as last_day, origin, point
@@ -62,10 +43,8 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
             left join ({SupplyStore.Terms}) as terms using (product_id)
             left join ordered using (product_id)
             cross join lateral (select stock + coalesce(units, 0) as have, coalesce(pack_size, 1) as pack) as position
-            cross join lateral ({Needed}) as missing
-            where {StockStore.OnSale} and stock_live and have <= reorder_point and needed > 0
-              and (last_day is null or {CanBeBoughtOnce})
-              and {ComesInTime}
+            cross join lateral ({OrderQuantities.Needed}) as missing
+            where {StockStore.OnSale} and stock_live and {OrderQuantities.IsDue}
         )
         """;
 

@@ -55,7 +55,7 @@ internal sealed class SalesStore
             select product_id, array_agg(day order by day) as days, array_agg(units order by day) as units,
                    array_agg(orders order by day) as orders, sum(set_aside)::int as units_set_aside,
                    jsonb_path_query_array(jsonb_agg(large) filter (where large is not null), '$[*][*]') as large,
-                   (select ((available_until - interval '1 microsecond') at time zone @zone)::date
+                   (select {StockStore.LastDay}
                     from products where products.product_id = daily.product_id) as last_day
             from daily
             group by product_id

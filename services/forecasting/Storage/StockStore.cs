@@ -18,6 +18,9 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
         (active is not false and coalesce(available_from <= @now, true) and coalesce(available_until > @now, true))
         """;
 
+    /// <summary>Expression in SQL on <c>products</c>: the last day of sale in <c>@zone</c>, if there is one.</summary>
+    public const string LastDay = "((available_until - interval '1 microsecond') at time zone @zone)::date";
+
     private const string IsNews =
         "(excluded.told_stock is distinct from products.told_stock or @StockToldAt > products.told_at)";
 
@@ -169,6 +172,13 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
         return await database.ExecuteScalarAsync<int?>(
             "select stock from products where product_id = @productId", new { productId }, cancellation);
     }
+
+    /// <summary>Last day on which the catalogue sells a product; null if no end is known.</summary>
+    public Task<DateOnly?> FindLastDayAsync(string productId, CancellationToken cancellation) =>
+        database.QuerySingleOrDefaultAsync<DateOnly?>(
+            $"select {LastDay} from products where product_id = @productId",
+            new { productId, zone = shop.TimeZone.Id },
+            cancellation);
 
     /// <summary>When products were out of stock, in days of the shop's time zone.</summary>
     public async Task<ILookup<string, StockOut>> ReadStockOutsAsync(

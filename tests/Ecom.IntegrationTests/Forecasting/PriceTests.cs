@@ -89,7 +89,9 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         var answer = await AskAsync("tea", new { price = 750 }, HttpStatusCode.OK);
         var (today, changed) = (answer.GetProperty("today"), answer.GetProperty("changed"));
         Assert.Equal(2, Units(changed) / Units(today), 0.3);
-        Assert.Equal(1.5, changed.GetProperty("revenue").GetDouble() / today.GetProperty("revenue").GetDouble(), 0.25);
+
+        // Half as much revenue again, less the 100 of 700 units that are lost before an order can come.
+        Assert.Equal(1.3, changed.GetProperty("revenue").GetDouble() / today.GetProperty("revenue").GetDouble(), 0.15);
         Assert.True(changed.GetProperty("order").GetInt32() > today.GetProperty("order").GetInt32());
 
         var planning = new PlanningClient(Shop.Service.CreateClient("read"));

@@ -1,0 +1,73 @@
+using Ecom.ServiceDefaults.Storage;
+using Npgsql;
+
+namespace Ecom.Forecasting.Storage;
+
+/// <summary>When an order is due and of how many units: one rule for proposals and for what-if.</summary>
+/// <remarks>Its SQL reads <c>forecasts</c>, <see cref="SupplyStore.Terms"/>, <c>have</c> and <c>pack</c>.</remarks>
+internal sealed class OrderQuantities(NpgsqlDataSource database)
+{
+    /// <summary>
+    /// Query in SQL: the units that are <c>needed</c>. What is bought for the last time can only sell after it has
+    /// come: what is missing until then is lost.
+    /// </summary>
+    public const string Needed = """
+        select least(
+            case when policy = 'fixed_quantity'
+                 then order_quantity * ceil((floor(reorder_point - have) + 1) / order_quantity)
+                 when policy = 'once' or sold_until is not null
+                 then ceil(order_up_to - greatest(
+                     have, (select sum(units) from unnest(point[:forecasts.lead_time_days]) as units)))
+                 else ceil(order_up_to - have) end,
+            2147483647) as needed
+        """;
+
+    /// <summary>Expression in SQL: what is needed, raised to the minimum and to whole packs.</summary>
+    public const string Quantity = "least(pack * ceil(greatest(needed, minimum_quantity) / pack), 2147483647)::int";
+
+    /// <summary>Condition in SQL: an order is due.</summary>
+    public const string IsDue = $"""
+        (have <= reorder_point and needed > 0 and (last_day is null or {CanBeBoughtOnce})
+            and {ReorderStore.ComesInTime})
+        """;
+
+    private const string CanBeBoughtOnce = """
+        (origin + forecasts.lead_time_days < last_day and not exists (
+            select from purchase_orders
+            where purchase_orders.product_id = forecasts.product_id and cancelled_at is null
+              and placed_at >= last_day_since))
+        """;
+
+    /// <summary>Units that would be proposed by a forecast that is not stored; 0 if no order would be due.</summary>
+    /// <param name="plan">Demand and stock levels.</param>
+    /// <param name="have">Units on hand and on order.</param>
+    /// <param name="cancellation">Stops the query.</param>
+    public Task<int> ReadAsync(ProductForecast plan, long have, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select coalesce(max({Quantity}), 0)
+            from (select @ProductId::text as product_id, @Origin::date as origin, @Point::float8[] as point,
+                         @ReorderPoint::float8 as reorder_point, @OrderUpTo::float8 as order_up_to,
+                         @LeadTimeDays::int as lead_time_days, @SoldUntil::date as sold_until) as forecasts
+            left join ({SupplyStore.Terms}) as terms using (product_id)
+            cross join lateral (select @have::bigint as have, coalesce(pack_size, 1) as pack) as position
+            cross join lateral ({Needed}) as missing
+            where {IsDue}
+            """;
+
+        return database.ExecuteScalarAsync<int>(
+            Sql,
+            new
+            {
+                plan.ProductId,
+                plan.Origin,
+                plan.Point,
+                plan.ReorderPoint,
+                plan.OrderUpTo,
+                plan.LeadTimeDays,
+                plan.SoldUntil,
+                have,
+            },
+            cancellation);
+    }
+}

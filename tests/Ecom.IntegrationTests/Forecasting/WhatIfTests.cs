@@ -1,0 +1,236 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
+using Ecom.Client;
+using Ecom.Contracts;
+using Ecom.Contracts.Forecasts;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using MassTransit;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Forecasting;
+
+/// <summary>Tea sells three a day, at 10 pounds.</summary>
+public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+{
+    private const string Supply = "/v1/products/tea/supply";
+    private const string Best = "/v1/products/tea/best-price";
+
+    // Half the price sells twice as much. Four weeks are within a quarter of 84, or at worst within half.
+    private const string Known = """
+        elasticity = -1, elasticity_deviation = 0, elasticity_own_share = 1,
+        total_low80 = 63, total_high80 = 105, total_low95 = 42, total_high95 = 126
+        """;
+
+    private RunningForecasting? _running;
+
+    private RunningForecasting Shop => _running!;
+
+    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync(backends);
+
+    public async Task DisposeAsync() => await Shop.DisposeAsync();
+
+    [Fact]
+    public async Task Intervals_are_of_the_whole_horizon_and_of_revenue_and_margin_too()
+    {
+        await Shop.RestartAsync("Forecasting:HorizonDays", "56");
+        await SellAsync(stock: 500);
+        await PlantAsync(Known);
+
+        var (today, changed) = await AskAsync(new { discount = 0.5 });
+
+        Assert.Equal([84, 126, 168, 210, 252], Interval(today, "units"));
+        Assert.Equal([84_000, 126_000, 168_000, 210_000, 252_000], Interval(today, "revenue"));
+        Assert.Equal([33_600, 50_400, 67_200, 84_000, 100_800], Interval(today, "margin"));
+
+        // Each unit is sold a pound below cost.
+        Assert.Equal([168, 252, 336, 420, 504], Interval(changed, "units"));
+        Assert.Equal([-50_400, -42_000, -33_600, -25_200, -16_800], Interval(changed, "margin"));
+
+        // Where demand is certain, the elasticity is not: 336 · 2^(±0.5 · 1.2816), and ±0.5 · 1.96.
+        await PlantAsync(
+            "elasticity_deviation = 0.5, total_low80 = 84, total_high80 = 84, total_low95 = 84, total_high95 = 84");
+        (_, changed) = await AskAsync(new { price = 500 });
+        Assert.Equal([170, 215, 336, 524, 663], Interval(changed, "units"));
+    }
+
+    [Fact]
+    public async Task What_is_bought_once_is_ordered_as_a_proposal_would()
+    {
+        await SellAsync(stock: 5);
+        await TellAsync(Supply, new { policy = "once", lastDay = "2026-12-10" });
+        await PlantAsync(Known);
+
+        var (today, later) = await AskAsync(new { leadTimeDays = 12 });
+        Assert.Equal((39, 24), (Of(today, "order"), Of(later, "order")));
+        Assert.Equal(78, Of((await AskAsync(new { price = 500 })).Changed, "order"));
+        Assert.Equal(0, Of((await AskAsync(new { leadTimeDays = 20 })).Changed, "order"));
+
+        using var placed = await Shop.Service.CreateClient("ops").PostAsJsonAsync(
+            "/v1/purchase-orders", new { productId = "tea", quantity = 20 });
+        Assert.Equal(0, Of((await AskAsync(new { stock = 0 })).Changed, "order"));
+    }
+
+    [Fact]
+    public async Task Another_lead_time_orders_what_is_proposed_once_it_holds()
+    {
+        await SellAsync(stock: 5, until: new DateTimeOffset(2026, 12, 16, 0, 0, 0, TimeSpan.Zero));
+
+        // With 12 days it is the last order: 75 in the 25 days that are left, 36 of them before it comes.
+        var (today, later) = await AskAsync(new { leadTimeDays = 12 });
+        Assert.Equal((61, 39), (Of(today, "order"), Of(later, "order")));
+        await TellAsync(Supply, new { leadTimeDays = 12 });
+        await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 39));
+        Assert.Equal(61, Of((await AskAsync(new { leadTimeDays = 7 })).Changed, "order"));
+
+        // Five days of cover cost least.
+        await TellAsync(Supply, new { orderCost = 15, unitCost = 600 });
+        (today, later) = await AskAsync(new { leadTimeDays = 9 });
+        Assert.Equal((34, 40), (Of(today, "order"), Of(later, "order")));
+    }
+
+    [Fact]
+    public async Task What_sells_out_before_an_order_can_come_earns_nothing()
+    {
+        await SellAsync(stock: 5);
+        await PlantAsync(Known);
+
+        var (today, empty) = await AskAsync(new { stock = 0 });
+        Assert.Equal((16, 68_000, 27_200), (Of(today, "unitsLost"), Of(today, "revenue"), Of(today, "margin")));
+        Assert.Equal((84, 21, 66), (Of(empty, "units"), Of(empty, "unitsLost"), Of(empty, "order")));
+        Assert.Equal([31_500, 47_250, 63_000, 78_750, 94_500], Interval(empty, "revenue"));
+
+        // Of 42 in the first week, 30 are sold at half the price; 63 later at the whole.
+        var change = new PlanChange { Discount = 0.5, LastDay = new DateOnly(2026, 11, 27), Stock = 30 };
+        var sale = (await new PlanningClient(Shop.Service.CreateClient("read")).AskWhatIfAsync("tea", change)).Changed;
+        Assert.Equal((105.0, 78_000L, 22_200L, 57), (sale.Units, sale.Revenue, sale.Margin, sale.Order));
+        Assert.Equal((12.0, 157.5, 109_500L), (sale.UnitsLost, sale.UnitsHigh95, sale.RevenueHigh95));
+
+        using var placed = await Shop.Service.CreateClient("ops").PostAsJsonAsync(
+            "/v1/purchase-orders", new { productId = "tea", quantity = 10 });
+        (today, empty) = await AskAsync(new { stock = 0 });
+        Assert.Equal((6, 11), (Of(today, "unitsLost"), Of(empty, "unitsLost")));
+    }
+
+    [Fact]
+    public async Task Without_a_cost_in_the_catalogue_that_of_the_supply_counts()
+    {
+        await SellAsync(stock: 500, cost: null);
+        await TellAsync(Supply, new { unitCost = 700 });
+        await PlantAsync(Known);
+
+        Assert.Equal(25_200, Of((await AskAsync(new { })).Today, "margin"));
+        Assert.Equal(35_000, Of((await Shop.ReadAsync<JsonElement>(Best)).GetProperty("changed"), "margin"));
+    }
+
+    [Fact]
+    public async Task The_best_price_keeps_to_its_limits_and_stays_where_nothing_sells()
+    {
+        await SellAsync(stock: 500);
+
+        // The greatest margin is at 6 · 4 / 3 pounds. 100 units sell at 10 · 0.84^(1/4).
+        await PlantAsync("elasticity = -4");
+        Assert.Equal(800, await BestAsync("mostChange=0.5&step=10"));
+        Assert.Equal(900, await BestAsync("mostChange=0.1"));
+        Assert.Equal(958, await BestAsync("mostUnits=100"));
+        using var none = await Shop.Service.CreateClient("read").GetAsync($"{Best}?mostUnits=10");
+        Assert.Equal(HttpStatusCode.UnprocessableEntity, none.StatusCode);
+
+        await PlantAsync("point = array_fill(0::float8, array[28])");
+        Assert.Equal(1000, await BestAsync(""));
+        Assert.Equal(990, await BestAsync("step=30"));
+    }
+
+    [Fact]
+    public async Task A_price_that_never_moved_is_announced_but_no_other_can_be_judged()
+    {
+        var heard = new ConcurrentQueue<PriceForecasted>();
+        await Shop.Service.Services.GetRequiredService<IBusControl>().ConnectReceiveEndpoint(
+            "hears-of-prices",
+            endpoint => endpoint.Handler<PriceForecasted>(context =>
+            {
+                heard.Enqueue(context.Message);
+                return Task.CompletedTask;
+            })).Ready;
+        await SellAsync(stock: 500);
+
+        await Eventually.BeTrueAsync(() => Task.FromResult(!heard.IsEmpty));
+        Assert.True(heard.Single() is { ProductId: "tea", ExpectedPrice: 1000, Elasticity: null });
+        using var read = Shop.Service.CreateClient("read");
+        using var price = await read.PostAsJsonAsync("/v1/products/tea/what-if", new { price = 900 });
+        using var discount = await read.PostAsJsonAsync("/v1/products/tea/what-if", new { discount = 0.1 });
+        using var best = await read.GetAsync(Best);
+        foreach (var answer in new[] { price, discount, best })
+        {
+            Assert.Equal(HttpStatusCode.UnprocessableEntity, answer.StatusCode);
+            Assert.Contains("changed too rarely", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task A_long_lead_time_shortens_the_cover_that_nobody_asked_for()
+    {
+        await SellAsync(stock: 5);
+
+        await TellAsync("/v1/suppliers/assam", new { leadTimeDays = 14 });
+        await TellAsync(Supply, new { supplier = "assam" });
+
+        Assert.Equal(13, Of(await Shop.ReadAsync<JsonElement>(Supply), "coverDays"));
+        await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 79));
+        await TellAsync(Supply, new { leadTimeDays = 27 });
+        using var asked = await Shop.Service.CreateClient("ops").PutAsJsonAsync(
+            Supply, new { leadTimeDays = 14, coverDays = 14 });
+        Assert.Contains("and cover are 29 days", await asked.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
+    private async Task SellAsync(int stock, long? cost = 600, DateTimeOffset? until = null)
+    {
+        await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3);
+        await Shop.PublishAsync(Shop.Product("tea", stock) with
+        {
+            Price = Pence(1000), Cost = cost is { } known ? Pence(known) : null, AvailableUntil = until,
+        });
+        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products where price = 1000") == 1);
+        await Shop.ForecastAllAsync();
+    }
+
+    private async Task TellAsync(string path, object terms)
+    {
+        using var told = await Shop.Service.CreateClient("ops").PutAsJsonAsync(path, terms);
+        Assert.True(told.IsSuccessStatusCode, await told.Content.ReadAsStringAsync());
+        await Shop.PassAsync(0);
+    }
+
+    // What a forecast could have learnt, in round numbers.
+    private async Task PlantAsync(string columns)
+    {
+        await using var update = Shop.Service.Services.GetRequiredService<NpgsqlDataSource>()
+            .CreateCommand($"update forecasts set {columns}");
+        await update.ExecuteNonQueryAsync();
+    }
+
+    private async Task<(JsonElement Today, JsonElement Changed)> AskAsync(object change)
+    {
+        using var answer = await Shop.Service.CreateClient("read").PostAsJsonAsync("/v1/products/tea/what-if", change);
+        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+        var plans = await answer.Content.ReadFromJsonAsync<JsonElement>();
+        return (plans.GetProperty("today"), plans.GetProperty("changed"));
+    }
+
+    private async Task<int> BestAsync(string query) =>
+        Of(await Shop.ReadAsync<JsonElement>($"{Best}?{query}"), "bestPrice");
+
+    private static int Of(JsonElement plan, string field) => (int)Math.Round(plan.GetProperty(field).GetDouble());
+
+    private static int[] Interval(JsonElement plan, string of) =>
+    [
+        Of(plan, $"{of}Low95"), Of(plan, $"{of}Low80"), Of(plan, of), Of(plan, $"{of}High80"), Of(plan, $"{of}High95"),
+    ];
+
+    private static Money Pence(long amount) =>
+        new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" };
+}
