@@ -39,6 +39,12 @@ internal static class ForecastCommand
     private static readonly Option<int> _season = Number(
         "--season", 1, "Periods of a season, where --info does not tell; 1 is none.");
 
+    private static readonly Option<string?> _methods = new("--methods")
+    {
+        Description = "With --train or --series: only these, comma separated, such as ets,optimised-theta. Default "
+            + "all. seriesPerSecond is per core, by processor time.",
+    };
+
     private static readonly Option<int> _threads = Number(
         "--threads", Environment.ProcessorCount, "Threads; they never change a forecast.");
 
@@ -57,7 +63,8 @@ internal static class ForecastCommand
     {
         var command = new Command("forecast", "Forecasts the past as the service does, and compares it with sales.")
         {
-            _sales, _until, _origins, _train, _test, _info, _series, _horizon, _season, _threads, _seed, _json,
+            _sales, _until, _origins, _train, _test, _info, _series, _horizon, _season, _methods, _threads, _seed,
+            _json,
         };
         command.SetAction((parsed, cancellation) => Task.Run(() => Run(parsed, cancellation), cancellation));
         return command;
@@ -73,10 +80,16 @@ internal static class ForecastCommand
             parsed.GetValue(_horizon),
             parsed.GetValue(_season));
         var lanes = parsed.GetValue(_threads);
+        var methods = parsed.GetValue(_methods)?.Split(',', StringSplitOptions.TrimEntries);
+        if (held is null && methods is not null)
+        {
+            throw new SetupException("--methods needs --train or --series: a shop is forecast as the service does.");
+        }
+
         var result = held is var (name, all)
             ? SlowEvaluation.Suits(all)
-                ? new SlowEvaluation(name, all).Run()
-                : new SeriesEvaluation(name, all, lanes, cancellation).Run()
+                ? new SlowEvaluation(name, all).Run(methods)
+                : new SeriesEvaluation(name, all, lanes, cancellation).Run(methods)
             : new DemandEvaluation(
                 Shop(parsed.GetValue(_sales), parsed.GetValue(_until), parsed.GetValue(_seed)),
                 parsed.GetValue(_origins),

@@ -8,18 +8,21 @@ internal sealed class SeriesEvaluation(
 {
     private const string Combined = "combined";
 
-    public EvaluationResult Run() => new(
+    /// <param name="methods">Names of those to run; null for all.</param>
+    public EvaluationResult Run(string[]? methods) => new(
         $"{name}: {series.Count:N0} series",
         Combined,
-        [
-            .. Measure("seasonal-naive", one => Bare(new SeasonalNaive(one.Season), one)),
-            .. Measure("theta", one => Bare(new Theta(one.Season), one)),
-            .. Measure("optimised-theta", one => Bare(new OptimisedTheta(one.Season), one)),
-            .. Measure("ets", one => Bare(new AutomaticSmoothing(one.Season), one)),
-            .. Measure("arima", one => Bare(new AutomaticArima(one.Season), one)),
-            .. Measure("mstl", one => Bare(new SeveralSeasons(one.Season), one)),
-            .. Measure(Combined, WithIntervals),
-        ])
+        ForecastMethods.Run(
+            methods,
+            [
+                ("seasonal-naive", model => Measure(model, one => Bare(new SeasonalNaive(one.Season), one))),
+                ("theta", model => Measure(model, one => Bare(new Theta(one.Season), one))),
+                ("optimised-theta", model => Measure(model, one => Bare(new OptimisedTheta(one.Season), one))),
+                ("ets", model => Measure(model, one => Bare(new AutomaticSmoothing(one.Season), one))),
+                ("arima", model => Measure(model, one => Bare(new AutomaticArima(one.Season), one))),
+                ("mstl", model => Measure(model, one => Bare(new SeveralSeasons(one.Season), one))),
+                (Combined, model => Measure(model, WithIntervals)),
+            ]))
     {
         Use = "for series of any kind",
     };
@@ -47,6 +50,7 @@ internal sealed class SeriesEvaluation(
             series.Count,
             new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = cancellation },
             at => forecasts[at] = forecast(series[at]));
+        var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
         var pairs = series.Zip(forecasts).ToArray();
         var metrics = new Dictionary<string, double>
         {
@@ -58,21 +62,17 @@ internal sealed class SeriesEvaluation(
             metrics["mase"] = scaled.Average();
         }
 
+        ForecastMethods.AddSpeed(metrics, series.Count, cpu);
         if (pairs[0].Second.Intervals is null)
         {
-            return [new EvaluatedModel(model, metrics, meter.WallSeconds, meter.CpuSeconds, 0)];
+            return [new EvaluatedModel(model, metrics, wall, cpu, 0)];
         }
 
         JudgedForecast[] judged =
             [.. pairs.Select(pair => new JudgedForecast(pair.Second.Intervals!, pair.First.Future))];
         return
         [
-            new EvaluatedModel(
-                model,
-                metrics.Concat(JudgedForecast.Coverage(judged)).ToDictionary(),
-                meter.WallSeconds,
-                meter.CpuSeconds,
-                0),
+            new EvaluatedModel(model, metrics.Concat(JudgedForecast.Coverage(judged)).ToDictionary(), wall, cpu, 0),
             .. JudgedForecast.ByDistance(judged, model, periods: 1),
         ];
     }

@@ -23,29 +23,35 @@ internal sealed class SlowEvaluation(string name, IReadOnlyList<HeldOutSeries> a
         return [.. series.Where(one => one.History.Length == longest)];
     }
 
-    public EvaluationResult Run()
+    /// <param name="methods">Names of those to run; null for all.</param>
+    public EvaluationResult Run(string[]? methods) => new(
+        $"{name}: {_series.Length:N0} complete series, mostly zero",
+        Slow,
+        ForecastMethods.Run(
+            methods,
+            [
+                ("always zero", model =>
+                    [Measure(model, Array.ConvertAll(_series, _ => (0.0, new double[_levels.Length])), 0, 0)]),
+                .. Enum.GetValues<IntermittentMethod>().Select(kind => new IntermittentDemand(kind))
+                    .Select(method => (method.Name, (Func<string, EvaluatedModel[]>)(_ => [Measure(method)]))),
+                (Slow, _ => [MeasureWithQuantiles()]),
+            ]))
+    {
+        Use = "for slow sellers",
+    };
+
+    private EvaluatedModel MeasureWithQuantiles()
     {
         var meter = new Meter();
         var demand = SlowDemand.Learn(_series.Select(one => one.History), _series[0].Future.Length);
         var forecasts = Array.ConvertAll(_series, one => (
             Mean: demand.Expected(one.History),
             Quantiles: Array.ConvertAll(_levels, level => demand.Quantile(one.History, level))));
-        var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
-        return new EvaluationResult(
-            $"{name}: {_series.Length:N0} complete series, mostly zero",
-            Slow,
-            [
-                Measure("always zero", Array.ConvertAll(_series, _ => (0.0, new double[_levels.Length])), 0, 0),
-                .. Enum.GetValues<IntermittentMethod>().Select(method => Measure(new IntermittentDemand(method))),
-                Measure(Slow, forecasts, wall, cpu),
-            ])
-        {
-            Use = "for slow sellers",
-        };
+        return Measure(Slow, forecasts, meter.WallSeconds, meter.CpuSeconds);
     }
 
     // A mean without quantiles.
-    private EvaluatedModel Measure(IForecaster method)
+    private EvaluatedModel Measure(IntermittentDemand method)
     {
         var meter = new Meter();
         var means = Array.ConvertAll(_series, one => (method.Forecast(one.History, 1)[0], Array.Empty<double>()));
@@ -83,6 +89,7 @@ internal sealed class SlowEvaluation(string name, IReadOnlyList<HeldOutSeries> a
             metrics["wql"] = loss / sold;
         }
 
+        ForecastMethods.AddSpeed(metrics, _series.Length, cpu);
         return new EvaluatedModel(model, metrics, wall, cpu, 0);
     }
 }
