@@ -69,11 +69,14 @@ public sealed class FittedSmoothingTests
     [Fact]
     public void A_new_value_and_forecast_take_microseconds()
     {
-        const int Values = 100;
+        const int Values = 21;
+        const double MostMicroseconds = 20;
         var fitted = FittedSmoothing.Fit(_series, 7);
 
-        // The fastest of some rounds: others use the machine too.
-        var fastest = Enumerable.Range(0, 20).Min(_ =>
+        // The fastest round counts. Rounds are too short for others to interrupt them all, and they go on until the
+        // code has been optimised, which takes a while on a busy machine.
+        var (fastest, patience) = (double.MaxValue, Stopwatch.StartNew());
+        while (fastest > MostMicroseconds && patience.Elapsed < TimeSpan.FromSeconds(20))
         {
             var start = Stopwatch.GetTimestamp();
             for (var at = 0; at < Values; at++)
@@ -82,10 +85,10 @@ public sealed class FittedSmoothingTests
                 fitted.Forecast(Horizon);
             }
 
-            return Stopwatch.GetElapsedTime(start);
-        });
+            fastest = Math.Min(fastest, Stopwatch.GetElapsedTime(start).TotalMicroseconds / Values);
+        }
 
-        Assert.InRange(fastest.TotalMilliseconds / Values, 0, 0.5);
+        Assert.InRange(fastest, 0, MostMicroseconds);
     }
 
     [Fact]
