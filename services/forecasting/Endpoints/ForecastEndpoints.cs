@@ -9,6 +9,7 @@ namespace Ecom.Forecasting.Endpoints;
 internal static class ForecastEndpoints
 {
     private const int LongestPage = 500;
+    private const int UsualPage = 20;
 
     public static void MapForecasts(this IEndpointRouteBuilder app)
     {
@@ -26,7 +27,10 @@ internal static class ForecastEndpoints
         app.MapGet("/v1/forecasts", GetForecasts)
             .WithName(nameof(GetForecasts))
             .WithSummary("Forecasts of a category, or of products whose id or name holds the search. sort: units "
-                + "(default), revenue, name or productId; numbers greatest first.")
+                + "(default), revenue, name or productId; numbers greatest first. format=csv gives a file for "
+                + "spreadsheets.")
+            .WithDescription("Without limit, an answer has 20 forecasts and a file has all: one line per product, with "
+                + "the total of 28 days. A category without any product is refused.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/forecast-runs", GetForecastRuns)
             .WithName(nameof(GetForecastRuns))
@@ -63,18 +67,23 @@ internal static class ForecastEndpoints
         detail: "Unknown, not sold recently or not forecast yet: see GET /v1/forecast-runs.",
         statusCode: StatusCodes.Status404NotFound);
 
-    private static async Task<Results<Ok<IEnumerable<ForecastAnswer>>, ValidationProblem>> GetForecasts(
+    private static async Task<Results<Ok<IEnumerable<ForecastAnswer>>, FileContentHttpResult, ValidationProblem>>
+        GetForecasts(
         ForecastStore forecasts,
+        StockStore catalogue,
         CancellationToken cancellation,
         string? category = null,
         string? search = null,
         string sort = "units",
+        string format = CsvFile.Json,
         int skip = 0,
-        int limit = 20)
+        int? limit = null)
     {
-        if (skip < 0 || limit is < 1 or > LongestPage)
+        var problem = ListQuery.ProblemOfPage(format, skip, limit, LongestPage)
+            ?? await ListQuery.ProblemOfCategoryAsync(catalogue, category, cancellation);
+        if (problem is not null)
         {
-            return Refused.Because("limit", $"limit must be between 1 and {LongestPage}, skip at least 0.");
+            return problem;
         }
 
         if (!ForecastStore.Orders.Contains(sort))
@@ -82,8 +91,9 @@ internal static class ForecastEndpoints
             return Refused.Because("sort", $"One of {string.Join(", ", ForecastStore.Orders)}.");
         }
 
-        var found = await forecasts.ReadAllAsync(category, search, sort, skip, limit, cancellation);
-        return TypedResults.Ok(found.Select(ForecastAnswer.From));
+        var found = await forecasts.ReadAllAsync(
+            category, search, sort, skip, ListQuery.MostRows(format, limit, UsualPage), cancellation);
+        return format == CsvFile.Json ? TypedResults.Ok(found.Select(ForecastAnswer.From)) : ForecastSheet.Of(found);
     }
 
     private static async Task<Ok<IReadOnlyList<ForecastRun>>> GetForecastRuns(

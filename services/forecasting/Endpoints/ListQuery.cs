@@ -13,8 +13,8 @@ internal static class ListQuery
     /// <summary>
     /// How many rows an answer has at most: a file holds all that there are, unless it is asked for fewer.
     /// </summary>
-    public static int MostRows(string format, int? limit) =>
-        limit ?? (format == CsvFile.Csv ? int.MaxValue : UsualPage);
+    public static int MostRows(string format, int? limit, int usual = UsualPage) =>
+        limit ?? (format == CsvFile.Csv ? int.MaxValue : usual);
 
     /// <returns>Null if all is right.</returns>
     public static ValidationProblem? ProblemOf(
@@ -31,6 +31,21 @@ internal static class ListQuery
             ],
         });
     }
+
+    /// <returns>Null if all is right.</returns>
+    public static ValidationProblem? ProblemOfPage(string format, int skip, int? limit, int longest) =>
+        skip < 0 || limit < 1 || limit > longest
+            ? Refused.Because("limit", $"limit must be between 1 and {longest}, skip at least 0.")
+        : format is CsvFile.Json or CsvFile.Csv ? null
+        : Refused.Because("format", $"{CsvFile.Json} or {CsvFile.Csv}.");
+
+    /// <returns>Null if a product is in this category or below it, or none is asked for.</returns>
+    public static async Task<ValidationProblem?> ProblemOfCategoryAsync(
+        StockStore catalogue, string? category, CancellationToken cancellation) =>
+        category is null || await catalogue.HasCategoryAsync(category, cancellation)
+            ? null
+            : Refused.Because(
+                "category", $"No product is in the category \"{category}\": see GET /v1/demand?by=category.");
 
     /// <returns>Null if there is such a supplier, or none is asked for.</returns>
     public static async Task<ValidationProblem?> ProblemOfSupplierAsync(

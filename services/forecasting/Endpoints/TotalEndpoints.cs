@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -13,18 +14,44 @@ internal static class TotalEndpoints
         app.MapGet("/v1/demand", GetDemand)
             .WithName(nameof(GetDemand))
             .WithSummary("Units, with intervals, and revenue of the next 28 days, by shop, category or day, as the "
-                + "forecasts of the products add up; category: only of what is in it and below it.")
+                + "forecasts of the products add up; category: only of what is in it and below it. format=csv gives a "
+                + "file for spreadsheets.")
+            .WithDescription("Without limit, an answer has 50 rows and a file has all. A category without any product "
+                + "is refused.")
             .RequireScope(Scopes.Read);
 
-    private static async Task<Results<Ok<IReadOnlyList<DemandTotal>>, ValidationProblem>> GetDemand(
+    private static async Task<Results<Ok<IReadOnlyList<DemandTotal>>, FileContentHttpResult, ValidationProblem>>
+        GetDemand(
         DemandTotals totals,
+        StockStore catalogue,
         CancellationToken cancellation,
         string by = "shop",
         string? category = null,
+        string format = CsvFile.Json,
         int skip = 0,
-        int limit = 50) =>
-        !DemandTotals.Groups.Contains(by) ? Refused.Because("by", $"One of {string.Join(", ", DemandTotals.Groups)}.")
-        : skip < 0 || limit is < 1 or > LongestPage
-            ? Refused.Because("limit", $"limit must be between 1 and {LongestPage}, skip at least 0.")
-            : TypedResults.Ok(await totals.ReadAsync(by, category, skip, limit, cancellation));
+        int? limit = null)
+    {
+        var problem = !DemandTotals.Groups.Contains(by)
+            ? Refused.Because("by", $"One of {string.Join(", ", DemandTotals.Groups)}.")
+            : ListQuery.ProblemOfPage(format, skip, limit, LongestPage)
+                ?? await ListQuery.ProblemOfCategoryAsync(catalogue, category, cancellation);
+        if (problem is not null)
+        {
+            return problem;
+        }
+
+        var rows = await totals.ReadAsync(by, category, skip, ListQuery.MostRows(format, limit), cancellation);
+        return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Of(
+            "demand",
+            rows,
+            (by, row => row.Group),
+            ("products", row => row.Products),
+            ("units", row => row.Units),
+            ("low80", row => row.Low80),
+            ("high80", row => row.High80),
+            ("low95", row => row.Low95),
+            ("high95", row => row.High95),
+            ("revenueMinorUnits", row => row.Revenue),
+            ("productsWithoutPrice", row => row.ProductsWithoutPrice));
+    }
 }

@@ -74,6 +74,16 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
                 is distinct from (@Active, @AvailableFrom::timestamptz, @AvailableUntil::timestamptz))
         """;
 
+    /// <summary>Whether any product, on sale or not, is in a category or below it.</summary>
+    public Task<bool> HasCategoryAsync(string category, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select exists (select from products where category = @category or starts_with(category, @category || ' / '))
+            """;
+
+        return database.ExecuteScalarAsync<bool>(Sql, new { category }, cancellation);
+    }
+
     /// <summary>
     /// Keeps a product. A number that was told before is no news of the stock, unless the message says that it was told
     /// later: most changes are of something else.
