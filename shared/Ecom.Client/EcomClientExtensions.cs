@@ -137,7 +137,7 @@ public static class EcomClientExtensions
         };
     }
 
-    // Hiding a product twice is hiding it once, so writes are tried again like reads.
+    // Hiding a product twice is hiding it once, so writes are tried again like reads, unless marked.
     private static void BuildPatient(
         ResiliencePipelineBuilder<HttpResponseMessage> pipeline, EcomClientOptions settings)
     {
@@ -164,7 +164,11 @@ public static class EcomClientExtensions
             ShouldRetryAfterHeader = false,
             ShouldHandle = attempt => ValueTask.FromResult(
                 HttpClientResiliencePredicates.IsTransient(attempt.Outcome)
-                && attempt.Outcome.Result?.Headers.RetryAfter is null),
+                && attempt.Outcome.Result?.Headers.RetryAfter is null
+                && !IsSentOnce(attempt.Context.GetRequestMessage())),
         });
     }
+
+    private static bool IsSentOnce(HttpRequestMessage? request) =>
+        request is not null && request.Options.TryGetValue(JsonRequests.Once, out var once) && once;
 }

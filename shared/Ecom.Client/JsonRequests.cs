@@ -12,14 +12,26 @@ internal sealed class JsonRequests(HttpClient http)
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
+    /// <summary>Marks a request that would count twice if it were sent again.</summary>
+    public static HttpRequestOptionsKey<bool> Once { get; } = new("Ecom.Once");
+
     /// <exception cref="EcomRequestException">Refused, unknown (404), or the platform is down.</exception>
-    public async Task<T> SendAsync<T>(
-        HttpMethod method, string path, object? body, CancellationToken cancellation)
+    public Task<T> SendAsync<T>(HttpMethod method, string path, object? body, CancellationToken cancellation) =>
+        SendAsync<T>(method, path, body, once: false, cancellation);
+
+    /// <summary>Creates something, without retries: an attempt whose answer was lost may have succeeded.</summary>
+    /// <exception cref="EcomRequestException">Refused, unknown (404), or the platform is down.</exception>
+    public Task<T> PostOnceAsync<T>(string path, object body, CancellationToken cancellation) =>
+        SendAsync<T>(HttpMethod.Post, path, body, once: true, cancellation);
+
+    private async Task<T> SendAsync<T>(
+        HttpMethod method, string path, object? body, bool once, CancellationToken cancellation)
     {
         using var request = new HttpRequestMessage(method, path)
         {
             Content = body is null ? null : JsonContent.Create(body, options: _json),
         };
+        request.Options.Set(Once, once);
         HttpResponseMessage response;
         try
         {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 
@@ -9,7 +10,7 @@ namespace Ecom.Client;
 /// </summary>
 /// <param name="http">Base address, time-out, and a key of scope read, for what changes something of scope ops.</param>
 /// <exception cref="EcomRequestException">Of every method: refused, unknown (404), or the platform is down.</exception>
-public sealed class PlanningClient(HttpClient http)
+public sealed partial class PlanningClient(HttpClient http)
 {
     private const int PageLength = 200;
 
@@ -22,28 +23,10 @@ public sealed class PlanningClient(HttpClient http)
     /// <summary>Orders that are due now, page after page.</summary>
     /// <param name="supplier">Only of products bought from it; null for all.</param>
     /// <param name="cancellation">Stops waiting.</param>
-    public async IAsyncEnumerable<ReorderProposal> GetDueOrdersAsync(
-        string? supplier = null, [EnumeratorCancellation] CancellationToken cancellation = default)
-    {
-        var of = supplier is null ? "" : $"&supplier={Uri.EscapeDataString(supplier)}";
-        for (var skip = 0; ; skip += PageLength)
-        {
-            var page = await _requests.SendAsync<List<ReorderProposal>>(
-                HttpMethod.Get,
-                $"v1/reorder-proposals?state=open{of}&skip={skip}&limit={PageLength}",
-                null,
-                cancellation);
-            foreach (var proposal in page)
-            {
-                yield return proposal;
-            }
-
-            if (page.Count < PageLength)
-            {
-                yield break;
-            }
-        }
-    }
+    public IAsyncEnumerable<ReorderProposal> GetDueOrdersAsync(
+        string? supplier = null, CancellationToken cancellation = default) =>
+        ReadPagesAsync<ReorderProposal>(
+            "v1/reorder-proposals", [("state", "open"), ("supplier", supplier)], cancellation);
 
     /// <summary>Tells that an order was placed; it counts as stock until it has come.</summary>
     /// <param name="proposalId">The proposal.</param>
@@ -67,6 +50,90 @@ public sealed class PlanningClient(HttpClient http)
         string productId, PlanChange change, CancellationToken cancellation = default) =>
         _requests.SendAsync<WhatIfAnswer>(HttpMethod.Post, Path(productId, "what-if"), change, cancellation);
 
+    /// <summary>Adds an event, past or planned, in place of the one that had this id.</summary>
+    public Task<CalendarEvent> TellEventAsync(
+        string eventId, PlannedEvent planned, CancellationToken cancellation = default) =>
+        _requests.SendAsync<CalendarEvent>(
+            HttpMethod.Put, $"v1/events/{Uri.EscapeDataString(eventId)}", planned, cancellation);
+
+    /// <summary>Events by their first day, page after page.</summary>
+    /// <param name="from">Leaves out those that ended before; null for all.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    public IAsyncEnumerable<CalendarEvent> GetEventsAsync(
+        DateOnly? from = null, CancellationToken cancellation = default) =>
+        ReadPagesAsync<CalendarEvent>("v1/events", [("from", from)], cancellation);
+
+    /// <summary>Plans a list price, in place of the one that was planned from the same day on.</summary>
+    public Task PlanPriceAsync(string productId, PlannedPrice price, CancellationToken cancellation = default) =>
+        _requests.SendAsync<JsonElement>(
+            HttpMethod.Put, Path(productId, $"prices/{Text(price.FirstDay)}"), new { price.Price }, cancellation);
+
+    /// <summary>List prices that are planned for a product, by their first day.</summary>
+    public async Task<IReadOnlyList<PlannedPrice>> GetPlannedPricesAsync(
+        string productId, CancellationToken cancellation = default) =>
+        (await _requests.SendAsync<Prices>(HttpMethod.Get, Path(productId, "prices?days=1"), null, cancellation))
+            .Planned;
+
+    /// <summary>The list price with the greatest expected margin; refused (422) where it cannot be known.</summary>
+    public Task<BestPriceAnswer> GetBestPriceAsync(
+        string productId, PriceLimits? limits = null, CancellationToken cancellation = default)
+    {
+        var query = Query(
+            ("mostChange", limits?.MostChange),
+            ("leastMargin", limits?.LeastMargin),
+            ("mostUnits", limits?.MostUnits),
+            ("step", limits?.Step));
+        return _requests.SendAsync<BestPriceAnswer>(
+            HttpMethod.Get, Path(productId, $"best-price?{query}"), null, cancellation);
+    }
+
+    /// <summary>Corrects the forecast of some days; refused if one of them is corrected already.</summary>
+    /// <remarks>Sent once. If there is no answer, look at the product's corrections.</remarks>
+    public Task<ForecastCorrection> CorrectAsync(
+        string productId, NewCorrection correction, CancellationToken cancellation = default) =>
+        _requests.PostOnceAsync<ForecastCorrection>(Path(productId, "corrections"), correction, cancellation);
+
+    /// <summary>Corrections of a product, or without one of all products, newest first, page after page.</summary>
+    public IAsyncEnumerable<ForecastCorrection> GetCorrectionsAsync(
+        string? productId = null, CancellationToken cancellation = default) =>
+        ReadPagesAsync<ForecastCorrection>("v1/corrections", [("productId", productId)], cancellation);
+
+    /// <summary>How earlier forecasts turned out, page after page.</summary>
+    /// <param name="by">shop, category, method, product or day.</param>
+    /// <param name="days">Forecasts of so many last days count.</param>
+    /// <param name="cancellation">Stops waiting.</param>
+    public IAsyncEnumerable<ForecastAccuracy> GetAccuracyAsync(
+        string by = "shop", int days = 90, CancellationToken cancellation = default) =>
+        ReadPagesAsync<ForecastAccuracy>("v1/accuracy", [("by", by), ("days", days)], cancellation);
+
+    private async IAsyncEnumerable<T> ReadPagesAsync<T>(
+        string path, (string Name, object? Value)[] filters, [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        for (var skip = 0; ; skip += PageLength)
+        {
+            var query = Query([.. filters, ("skip", skip), ("limit", PageLength)]);
+            var page = await _requests.SendAsync<List<T>>(HttpMethod.Get, $"{path}?{query}", null, cancellation);
+            foreach (var row in page)
+            {
+                yield return row;
+            }
+
+            if (page.Count < PageLength)
+            {
+                yield break;
+            }
+        }
+    }
+
+    private static string Query(params (string Name, object? Value)[] parameters) => string.Join(
+        '&', parameters.Where(one => one.Value is not null).Select(one => $"{one.Name}={Text(one.Value)}"));
+
+    private static string Text(object? value) => Uri.EscapeDataString(value is DateOnly day
+        ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
+        : string.Create(CultureInfo.InvariantCulture, $"{value}"));
+
     private static string Path(string productId, string what) =>
         $"v1/products/{Uri.EscapeDataString(productId)}/{what}";
+
+    private sealed record Prices(IReadOnlyList<PlannedPrice> Planned);
 }

@@ -1,0 +1,155 @@
+using Ecom.Client;
+using Ecom.Contracts;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
+
+namespace Ecom.IntegrationTests.Forecasting;
+
+/// <summary>A planner's program, written with the typed client.</summary>
+public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backends>
+{
+    private const string Supplier = "Leaf & Co";
+
+    [Fact]
+    public async Task A_program_plans_supply_prices_and_events_and_sees_how_it_turned_out()
+    {
+        await using var shop = await StartAsync(backends);
+        await SellAsync(shop);
+        var ops = new PlanningClient(shop.Service.CreateClient("ops"));
+        var read = new PlanningClient(shop.Service.CreateClient("read"));
+
+        var best = await read.GetBestPriceAsync(
+            "tea", new PriceLimits { MostChange = 0.1, LeastMargin = 0.45, MostUnits = 1000, Step = 50 });
+        Assert.Equal((1000, 1100), (best.PriceToday, best.BestPrice));
+        Assert.True(best.Changed.Units < best.Today.Units);
+        Assert.InRange((await read.GetBestPriceAsync("tea")).BestPrice, 800, 1200);
+
+        await BuyAsync(ops, read);
+        await PlanAsync(ops, read);
+
+        // Nothing sells in the next four weeks but one order of 70.
+        await shop.PassAsync(28);
+        await shop.PublishAsync(Order("later", "tea", 70, LastDay.AddDays(28)));
+        await Eventually.BeTrueAsync(async () => await shop.CountAsync("order_lines where order_id = 'later'") == 1);
+        await shop.ForecastAllAsync();
+        var all = await Eventually.ReadAsync(
+            async () => await read.GetAccuracyAsync("product", days: 60).ToListAsync(), rows => rows.Count > 0);
+        var accuracy = Assert.Single(all, row => row.Group == "tea");
+        Assert.Equal((1, 70), (accuracy.Forecasts, accuracy.Sold));
+        Assert.Equal((accuracy.Expected - 70) / 70, accuracy.Wape!.Value, 1e-6);
+    }
+
+    [Fact]
+    public async Task An_order_whose_answer_is_lost_is_not_placed_twice()
+    {
+        await using var shop = await StartAsync(backends);
+        await shop.StockAsync("tea", 5);
+        using var line = new LossyLine();
+        var services = new ServiceCollection().AddEcomClient(settings =>
+            (settings.ForecastingAddress, settings.ApiKey, settings.PatientTimeout) =
+                (shop.Service.Address, ServiceHost.KeyOf("ops"), TimeSpan.FromMinutes(1)));
+        services.AddHttpClient(EcomClientExtensions.PlannerClient).AddHttpMessageHandler(() => line);
+        await using var provider = services.BuildServiceProvider();
+        var planning = provider.GetRequiredService<PlanningClient>();
+
+        line.LosesNext = true;
+        var lost = await Assert.ThrowsAsync<EcomRequestException>(
+            () => planning.PlacePurchaseOrderAsync(new NewSupplierOrder("tea", 40)));
+        Assert.Equal((0, 1), (lost.Status, await shop.CountAsync("purchase_orders")));
+
+        // What can be repeated is.
+        line.LosesNext = true;
+        Assert.Equal(6, (await planning.SetSupplierAsync(Supplier, new SupplierTerms { PackSize = 6 })).PackSize);
+    }
+
+    private static async Task BuyAsync(PlanningClient ops, PlanningClient read)
+    {
+        await ops.SetSupplierAsync(Supplier, new SupplierTerms { LeadTimeDays = 4, PackSize = 6 });
+        await ops.SetSupplyAsync("tea", new ProductSupply { Supplier = Supplier, UnitCost = 550 });
+        var supply = await read.GetSupplyAsync("tea");
+        Assert.Equal((Supplier, 4, 6, 550), (supply.Supplier, supply.LeadTimeDays, supply.PackSize, supply.UnitCost));
+
+        var placed = await ops.PlacePurchaseOrderAsync(new NewSupplierOrder("tea", 60));
+        Assert.Equal((Supplier, placed.PlacedAt.AddDays(4)), (placed.Supplier, placed.ExpectedAt));
+        var received = await ops.ReceivePurchaseOrderAsync(placed.OrderId, 24);
+        Assert.Equal(("partly_received", 60, 24), (received.State, received.Quantity, received.ReceivedQuantity));
+        Assert.Equal([received], await read.GetPurchaseOrdersAsync("partly_received", Supplier).ToListAsync());
+        Assert.Empty(await read.GetPurchaseOrdersAsync("received").ToListAsync());
+
+        Assert.Equal(
+            [new ShopSupplier(Supplier, Supplier, 4, null, null, 6, 1, 1, null)],
+            await read.GetSuppliersAsync().ToListAsync());
+        var health = Assert.Single(await read.GetStockHealthAsync("overstock", Supplier).ToListAsync());
+        Assert.Equal(("tea", 5000, 36), (health.ProductId, health.Stock, health.UnderWay));
+        Assert.Equal(5000 / health.ExpectedPerDay, health.DaysOfCover!.Value, 1e-6);
+        Assert.Empty(await read.GetDueOrdersAsync(Supplier).ToListAsync());
+    }
+
+    private static async Task PlanAsync(PlanningClient ops, PlanningClient read)
+    {
+        var (first, last) = (new DateOnly(2026, 12, 5), new DateOnly(2026, 12, 6));
+        var fair = await ops.TellEventAsync("fair", new PlannedEvent("other", first, last) { Category = "Drinks" });
+        Assert.Equal(new CalendarEvent("fair", "fair", "other", "Drinks", first, last), fair);
+        Assert.Equal([fair], await read.GetEventsAsync(last).ToListAsync());
+        Assert.Empty(await read.GetEventsAsync(last.AddDays(1)).ToListAsync());
+
+        await ops.PlanPriceAsync("tea", new PlannedPrice(first, 900));
+        Assert.Equal([new PlannedPrice(first, 900)], await read.GetPlannedPricesAsync("tea"));
+
+        var made = await ops.CorrectAsync("tea", new NewCorrection(1.5, first, last, "on television"));
+        Assert.Equal(
+            [new ForecastCorrection(made.CorrectionId, "tea", 1.5, first, last, "on television", "client-ops", null)],
+            await read.GetCorrectionsAsync("tea").ToListAsync());
+    }
+
+    // Drinks sell twice as much in one week of four, when they cost a quarter less.
+    private static async Task SellAsync(RunningForecasting shop)
+    {
+        const int Days = 112;
+        string[] products = ["tea", "green", "mint", "pen", "ink"];
+        foreach (var product in products)
+        {
+            var isDrink = product is not ("pen" or "ink");
+            await shop.PublishAsync(shop.Product(product, stock: 5000) with
+            {
+                Category = isDrink ? "Drinks" : "Office", Price = Pence(1000), Cost = Pence(600),
+            });
+            await Task.WhenAll(Enumerable.Range(0, Days).Select(back =>
+            {
+                var (units, price) = isDrink && back % 28 is >= 14 and < 21 ? (20, 750) : (10, 1000);
+                var order = Order($"{product}-{back}", product, units, LastDay.AddDays(-back));
+                return shop.PublishAsync(order with { Lines = [order.Lines[0] with { UnitPrice = Pence(price) }] });
+            }));
+        }
+
+        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == products.Length
+            && await shop.CountAsync("order_lines") == Days * products.Length);
+        await shop.ForecastAllAsync();
+    }
+
+    private static Money Pence(long amount) =>
+        new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" };
+
+    // The service gets every request, and an answer is lost on its way back.
+    private sealed class LossyLine : DelegatingHandler
+    {
+        public bool LosesNext { get; set; }
+
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var answer = await base.SendAsync(request, cancellationToken);
+            if (!LosesNext)
+            {
+                return answer;
+            }
+
+            LosesNext = false;
+            answer.Dispose();
+            throw new HttpRequestException("The connection was reset.");
+        }
+    }
+}
