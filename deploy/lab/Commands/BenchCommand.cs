@@ -34,6 +34,7 @@ internal static class BenchCommand
         FullRebuild(),
         Growth(),
         Fraud(),
+        ForecastBenchCommand.Create(),
         FaultsCommand.Create(),
     };
 
@@ -367,7 +368,9 @@ internal static class BenchCommand
             cancellation);
     }
 
-    private static async Task<int> ShowAsync(
+    /// <summary>Measures, shows the results and saves them.</summary>
+    /// <returns>The exit code.</returns>
+    public static async Task<int> ShowAsync(
         Func<Action<string>, Task<IReadOnlyList<BenchResult>>> measure, string? json, CancellationToken cancellation)
     {
         IReadOnlyList<BenchResult> results = [];

@@ -1,0 +1,131 @@
+using System.Diagnostics;
+using Ecom.Algorithms.Numerics;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
+using Ecom.Lab.Bench.Faults;
+
+namespace Ecom.Lab.Bench;
+
+/// <summary>
+/// The first run of forecasts over a <see cref="LongTailShop"/>, learning included, and then what-if questions, in a
+/// system of its own that is deleted afterwards.
+/// </summary>
+internal static class ForecastBench
+{
+    private const string Service = "forecasting";
+    private const int QuestionsPerSecond = 50;
+    private const int Lanes = 16;
+    private static readonly TimeSpan _warming = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan _asking = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan _patience = TimeSpan.FromMinutes(30);
+
+    /// <param name="products">Products of the shop.</param>
+    /// <param name="report">Called with each stage.</param>
+    /// <param name="cancellation">Stops the run.</param>
+    public static async Task<BenchResult> RunAsync(int products, Action<string> report, CancellationToken cancellation)
+    {
+        var options = new FaultOptions { Folder = Repository.FaultInstance };
+        var gigaflops = Yardstick.MeasureGigaflops(Environment.ProcessorCount);
+        try
+        {
+            report("starting a system for this run alone");
+            using var trial = await TrialSystem.StartAsync(options, _ => { }, cancellation);
+            await using var database = await trial.OpenDatabaseAsync(cancellation);
+
+            // The service starts its first run as soon as it sees a sale.
+            await trial.KillAsync(Service, cancellation);
+            report($"storing a year of sales of {products:N0} products");
+            var lines = await LongTailShop.FillAsync(database, products, cancellation);
+            var run = await ForecastAsync(trial, report, cancellation);
+
+            report("asking what-if");
+            var asked = await AskAsync(trial, await LongTailShop.ReadSampleAsync(database, cancellation), cancellation);
+            var bare = await BareEndpoint.MeasureAsync(
+                trial.Client.Address(Service), QuestionsPerSecond, Lanes, cancellation);
+            return ResultOf(lines, run, asked, bare, gigaflops);
+        }
+        finally
+        {
+            await EcomSystem.RemoveAsync(options.Folder, CancellationToken.None);
+        }
+    }
+
+    // The run is timed by the service, so its start-up does not count; processor time includes it.
+    private static async Task<FirstRun> ForecastAsync(
+        TrialSystem trial, Action<string> report, CancellationToken cancellation)
+    {
+        var meter = new CpuMeter(trial.Instance);
+        meter.Start();
+        var watch = Stopwatch.StartNew();
+        await trial.StartAgainAsync(Service, cancellation);
+        while (watch.Elapsed < _patience)
+        {
+            var run = (await trial.GetAsync(Service, "/v1/forecast-runs", cancellation)).AsArray().LastOrDefault();
+            var done = run?["products"]?.GetValue<int>() ?? 0;
+            if (run?["finishedAt"] is { } end)
+            {
+                var took = end.GetValue<DateTimeOffset>() - run["requestedAt"]!.GetValue<DateTimeOffset>();
+                var spent = meter.Stop(out var others);
+                return new FirstRun(done, took.TotalSeconds, spent, others / watch.Elapsed.TotalSeconds);
+            }
+
+            report($"{done:N0} products are forecast");
+            await Task.Delay(TimeSpan.FromSeconds(2), cancellation);
+        }
+
+        throw new SetupException(
+            $"The run has not ended after {_patience.TotalMinutes} minutes.\n{trial.Instance.LogTail(Service)}");
+    }
+
+    private static async Task<LoadRun> AskAsync(TrialSystem trial, string[] products, CancellationToken cancellation)
+    {
+        if (products.Length == 0)
+        {
+            throw new SetupException("No product has an elasticity, so no other price can be tried.");
+        }
+
+        var address = trial.Client.Address(Service);
+        var questions = Array.ConvertAll(products, product => HttpLane.Post(
+            address, $"/v1/products/{product}/what-if", trial.SenderKey, """{"discount":0.2,"leadTimeDays":10}"""u8));
+        using var lanes = await HttpLanes.OpenAsync(address, Lanes, questions, cancellation);
+        await lanes.RunAsync(QuestionsPerSecond, _warming, cancellation);
+        return await lanes.RunAsync(QuestionsPerSecond, _asking, cancellation);
+    }
+
+    private static BenchResult ResultOf(int lines, FirstRun run, LoadRun asked, LoadRun bare, double gigaflops) => new()
+    {
+        Bench = "forecast",
+        Metrics = new Dictionary<string, double>
+        {
+            ["products"] = run.Products,
+            ["orderLines"] = lines,
+            ["seconds"] = Math.Round(run.Seconds, 1),
+            ["coresOfOthers"] = Math.Round(run.CoresOfOthers, 2),
+            ["requestsPerSecond"] = Math.Round(asked.PerSecond),
+            ["p50Ms"] = asked.LatenciesMs.At(0.5),
+            ["p99Ms"] = asked.LatenciesMs.At(0.99),
+        },
+        Yardstick = new Dictionary<string, double>
+        {
+            ["gigaflops"] = Math.Round(gigaflops),
+            ["p50Ms"] = bare.LatenciesMs.At(0.5),
+            ["p99Ms"] = bare.LatenciesMs.At(0.99),
+        },
+        Ratio = Math.Round(run.Products / run.Seconds / gigaflops, 3),
+        Processes = run.Spent.ToDictionary(
+            process => process.Key,
+            process => (IReadOnlyDictionary<string, double>)new Dictionary<string, double>
+            {
+                ["cpuSeconds"] = Math.Round(process.Value, 1),
+            }),
+        Targets = new Dictionary<string, BenchTarget>
+        {
+            ["seconds"] = new(120, 120, AtLeast: false),
+            ["p99Ms"] = new(300, 300, AtLeast: false),
+        },
+        Notes = asked.FellBehind is { } behind ? [behind] : [],
+    };
+
+    private sealed record FirstRun(
+        int Products, double Seconds, IReadOnlyDictionary<string, double> Spent, double CoresOfOthers);
+}

@@ -1,0 +1,80 @@
+using Npgsql;
+
+namespace Ecom.Lab.Bench;
+
+/// <summary>
+/// A year of a shop, written into the tables of forecasting: one product in fifty has an order or more per day, the
+/// median one three per month. Weekends sell more, and each of twenty categories is promoted one week in eight.
+/// </summary>
+internal static class LongTailShop
+{
+    // A product's number is its rank in sales; its id says nothing of that.
+    private const string Catalogue = """
+        set search_path = forecasting;
+        set time zone 'UTC';
+        create temporary table catalogue as
+        select left(md5(number::text), 12) as product_id, number, number % 20 as shelf,
+               0.06 / power(number::float8 / @products, 0.7) as orders_per_day, 500 + number % 97 * 100 as price
+        from generate_series(1, @products) as number;
+        analyze catalogue;
+        insert into products (product_id, version, name, category, price, cost, active, stock, stock_live, told_at,
+            told_stock)
+        select product_id, 1, 'Product ' || number, 'Category ' || shelf, price, price * 6 / 10, true, stock, true,
+               now(), stock
+        from catalogue, lateral (select 1 + (orders_per_day * (5 + number % 89))::int as stock) as held;
+        insert into price_changes (product_id, changed_at, price, cost)
+        select product_id, now() - interval '366 days', price, cost from products;
+        insert into promotions (promotion_id, name, category, first_day, last_day, discount, updated_at, updated_by)
+        select shelf || '-' || week, 'Promotion', 'Category ' || shelf, current_date - 7 * week - 6,
+               current_date - 7 * week, 0.2, now(), 'bench'
+        from generate_series(0, 19) as shelf, generate_series(0, 52) as week
+        where (shelf + week) % 8 = 0;
+        """;
+
+    // Each day gives a product some chances of an order, and a hash decides each: every run has the same shop.
+    private const string Sales = """
+        insert into order_lines (order_id, product_id, day, placed_at, units, revenue, list_revenue, cost)
+        select order_id, product_id, day, day + time '12:00', units, units * price * (10 - 2 * promoted) / 10,
+               units * price, units * price * 6 / 10
+        from generate_series(1, 365) as back
+        cross join catalogue
+        cross join lateral generate_series(1, ceil(4 * orders_per_day)::int) as chance
+        cross join lateral (
+            select number || '-' || back || '-' || chance as order_id, current_date - back as day,
+                   ((shelf + back / 7) % 8 = 0)::int as promoted) as one
+        cross join lateral (select greatest(1, (hashtextextended(order_id, 2) & 7) - 4) as units) as bought
+        where (hashtextextended(order_id, 1) & 1048575)::float8 / 1048576 * ceil(4 * orders_per_day)
+            < orders_per_day * (1 + 0.6::float8 * promoted)
+                * ('{0.9, 0.8, 0.8, 0.9, 1.1, 1.3, 1.2}'::float8[])[date_part('isodow', day)::int]
+        order by day
+        """;
+
+    // Of all ranks. Another price can be tried only where it is known how demand follows it.
+    private const string Sample = """
+        select array(
+            select product_id from forecasting.forecasts where elasticity is not null order by product_id limit 1000)
+        """;
+
+    /// <returns>Order lines.</returns>
+    public static async Task<int> FillAsync(NpgsqlConnection connection, int products, CancellationToken cancellation)
+    {
+        await RunAsync(Catalogue);
+        var lines = await RunAsync(Sales);
+        await RunAsync("vacuum analyze products, price_changes, promotions, order_lines");
+        return lines;
+
+        async Task<int> RunAsync(string sql)
+        {
+            await using var command = new NpgsqlCommand(sql, connection) { CommandTimeout = 0 };
+            command.Parameters.AddWithValue(nameof(products), products);
+            return await command.ExecuteNonQueryAsync(cancellation);
+        }
+    }
+
+    /// <summary>Up to a thousand products that have a forecast and an elasticity.</summary>
+    public static async Task<string[]> ReadSampleAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        await using var command = new NpgsqlCommand(Sample, connection);
+        return (string[])(await command.ExecuteScalarAsync(cancellation))!;
+    }
+}

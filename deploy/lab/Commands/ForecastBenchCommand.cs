@@ -1,0 +1,27 @@
+using System.CommandLine;
+using Ecom.Lab.Bench;
+using static Ecom.Lab.Commands.BenchOptions;
+
+namespace Ecom.Lab.Commands;
+
+/// <summary><c>./ecom bench forecast</c></summary>
+internal static class ForecastBenchCommand
+{
+    public static Command Create()
+    {
+        var products = Whole("--products", "Products, each with a year of sales.", 10_000, least: 100, most: 100_000);
+        var json = Json();
+        var command = new Command(
+            "forecast",
+            "Seconds of the first run of forecasts (the bar is for 10,000 products), then latency of what-if, in a "
+                + "system made for it and deleted afterwards.")
+        {
+            products, json,
+        };
+        command.SetAction((parsed, cancellation) => BenchCommand.ShowAsync(
+            async report => [await ForecastBench.RunAsync(parsed.GetValue(products), report, cancellation)],
+            parsed.GetValue(json),
+            cancellation));
+        return command;
+    }
+}
