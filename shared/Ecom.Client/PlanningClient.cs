@@ -99,7 +99,7 @@ public sealed partial class PlanningClient(HttpClient http)
         ReadPagesAsync<ForecastCorrection>("v1/corrections", [("productId", productId)], cancellation);
 
     /// <summary>How earlier forecasts turned out, page after page.</summary>
-    /// <param name="by">shop, category, method, product or day.</param>
+    /// <param name="by">shop, category, method, product, day or horizon (weeks ahead, without intervals).</param>
     /// <param name="days">Forecasts of so many last days count.</param>
     /// <param name="cancellation">Stops waiting.</param>
     public IAsyncEnumerable<ForecastAccuracy> GetAccuracyAsync(

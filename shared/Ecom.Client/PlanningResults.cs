@@ -44,5 +44,5 @@ public sealed record ForecastAccuracy(
     double? Wape,
     double? PlainMeanWape,
     double? Bias,
-    double Within80,
-    double Within95);
+    double? Within80,
+    double? Within95);
