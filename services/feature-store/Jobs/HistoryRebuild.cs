@@ -13,6 +13,7 @@ namespace Ecom.FeatureStore.Jobs;
 /// </summary>
 internal sealed partial class HistoryRebuild(
     Generations generations,
+    GenerationWatch watch,
     RedisEpoch epochs,
     OnlineFeatures online,
     EventHistory history,
@@ -21,7 +22,7 @@ internal sealed partial class HistoryRebuild(
     Positions positions,
     RebuildPace pace,
     Leases leases,
-    ILogger<HistoryRebuild> logger) : RebuildJob(generations, epochs, pace, leases, logger)
+    ILogger<HistoryRebuild> logger) : RebuildJob(generations, watch, epochs, pace, leases, logger)
 {
     // What comes together changes each entity once. Redis takes the ids of some thousand messages at most.
     private const int MessagesAtOnce = 1_000;

@@ -20,6 +20,7 @@ namespace Ecom.Fraud.Jobs;
 /// </summary>
 internal sealed class StateRebuild(
     Generations generations,
+    GenerationWatch watch,
     RedisEpoch epochs,
     OnlineFeatures online,
     PaymentLedger ledger,
@@ -30,7 +31,7 @@ internal sealed class StateRebuild(
     IServiceProvider services,
     RebuildPace pace,
     Leases leases,
-    ILogger<StateRebuild> logger) : RebuildJob(generations, epochs, pace, leases, logger)
+    ILogger<StateRebuild> logger) : RebuildJob(generations, watch, epochs, pace, leases, logger)
 {
     private const int PaymentsAtOnce = 1_000;
 

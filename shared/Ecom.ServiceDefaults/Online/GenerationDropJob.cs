@@ -21,7 +21,10 @@ internal sealed class GenerationDropJob(
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        foreach (var retired in generations.Retired.Where(one => one.AgeSeconds >= RebuildJob.Delay.TotalSeconds))
+        // One that was given up may still be written by its rebuild, until a later one is active.
+        var unused = generations.Retired.Where(
+            one => one.Number < generations.Active.Number && one.AgeSeconds >= RebuildJob.Delay.TotalSeconds);
+        foreach (var retired in unused)
         {
             foreach (var primary in await epochs.FindServersAsync())
             {

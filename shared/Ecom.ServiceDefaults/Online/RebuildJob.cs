@@ -14,12 +14,13 @@ namespace Ecom.ServiceDefaults.Online;
 /// what comes both ways counts once. A rebuild that died goes on where it was; one whose data Redis lost begins again.
 /// </remarks>
 /// <param name="generations">The generations.</param>
+/// <param name="watch">Knows the definitions that this replica has.</param>
 /// <param name="epochs">Tells whether Redis still has what was filled.</param>
 /// <param name="pace">Gives way to live work.</param>
 /// <param name="leases">The service's leases.</param>
 /// <param name="logger">Where progress is logged.</param>
 public abstract partial class RebuildJob(
-    Generations generations, RedisEpoch epochs, RebuildPace pace, Leases leases, ILogger logger)
+    Generations generations, GenerationWatch watch, RedisEpoch epochs, RebuildPace pace, Leases leases, ILogger logger)
     : LeasedJob("rebuild", TimeSpan.FromSeconds(1), leases, logger)
 {
     /// <summary>
@@ -112,6 +113,14 @@ public abstract partial class RebuildJob(
 
     private async Task BuildAsync(Generation building, CancellationToken cancellation)
     {
+        if (building.Definitions != watch.Definitions)
+        {
+            // A failure gives the lease back.
+            throw new InvalidOperationException(
+                $"Generation {building.Number} has other definitions than this replica, and waits for one that has "
+                + "them. If none runs, restart this one.");
+        }
+
         var began = Stopwatch.GetTimestamp();
         var noted = Stopwatch.GetTimestamp();
         var filled = await FillAsync(building, ProgressAsync, cancellation);

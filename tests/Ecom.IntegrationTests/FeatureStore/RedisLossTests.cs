@@ -44,6 +44,23 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     }
 
     [Fact]
+    public async Task A_generation_of_other_definitions_is_left_to_a_replica_that_has_them()
+    {
+        await PublishAsync(10);
+        await RecordedAsync();
+
+        // As a newer replica began it a minute ago.
+        await ScalarAsync("""
+            insert into generations (generation, state, definitions, epoch, changed_at)
+            select 2, 'building', 'newer', epoch, now() - interval '1 minute' from generations
+            """);
+        await Eventually.ReadAsync(
+            () => ScalarAsync("select count(*) from leases where name = 'rebuild'"), count => count == 0);
+
+        Assert.Equal(1, await ScalarAsync("select count(*) from generations where state = 'building' and done = 0"));
+    }
+
+    [Fact]
     public async Task Deleted_data_are_noticed_and_rebuilt_while_events_go_on()
     {
         await PublishAsync(40);
@@ -88,18 +105,18 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         await PositionAsync();
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration);
         await redis.GetDatabase().ScriptEvaluateAsync("""
-            for i = 1, 2500 do redis.call('HSET', 'feature-store:g10:{customer:' .. i .. '}', 'field', 1) end
-            redis.call('SET', 'feature-store:g10:position', '1')
+            for i = 1, 2500 do redis.call('HSET', 'feature-store:g0:{customer:' .. i .. '}', 'field', 1) end
+            redis.call('SET', 'feature-store:g0:position', '1')
             """);
-        await ScalarAsync("insert into generations (generation, state, definitions) values (10, 'retired', '')");
+        await ScalarAsync("insert into generations (generation, state, definitions) values (0, 'retired', '')");
         await using var connection = new NpgsqlConnection(Database.ConnectionString);
         await connection.OpenAsync();
         await using var slow = await connection.BeginTransactionAsync();
 
         // While its row is locked, the deletion can't end.
-        await connection.ExecuteAsync("select from generations where generation = 10 for update");
+        await connection.ExecuteAsync("select from generations where generation = 0 for update");
         await Eventually.BeTrueAsync(
-            async () => !await redis.GetServers()[0].KeysAsync(pattern: "feature-store:g10:*").AnyAsync());
+            async () => !await redis.GetServers()[0].KeysAsync(pattern: "feature-store:g0:*").AnyAsync());
         await _redis.KillAsync();
         await _redis.StartAsync();
 
