@@ -13,8 +13,11 @@ internal sealed partial class GroupedIds(string target)
 
     public string Target => target;
 
-    /// <summary>An id with a separator; null unless all ids are whole numbers in its style.</summary>
-    public string? Example => _hasOthers ? null : _example;
+    /// <summary>An id with a separator; null if there is none.</summary>
+    public string? Example => _example;
+
+    /// <summary>Whether some ids have a separator, and all are whole numbers in that style.</summary>
+    public bool AreAllGrouped => _example is not null && !_hasOthers;
 
     /// <summary>An id of such a column as digits alone; words such as "guest" stay.</summary>
     public static string Digits(string id) => Number().Match(id) is { Success: true } number
@@ -22,19 +25,19 @@ internal sealed partial class GroupedIds(string target)
 
     public void See(string? id)
     {
-        if (_hasOthers || id is null)
+        if (id is null || (_hasOthers && _example is not null))
         {
             return;
         }
 
         if (Number().Match(id) is not { Success: true } number)
         {
-            _hasOthers = !CellWords.IsNobody(id);
+            _hasOthers |= !CellWords.IsNobody(id);
         }
         else if (number.Groups["separator"] is { Success: true, Value: var separator })
         {
             _example ??= id;
-            _hasOthers = separator != (_separator ??= separator);
+            _hasOthers |= separator != (_separator ??= separator);
         }
     }
 

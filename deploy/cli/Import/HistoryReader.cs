@@ -80,8 +80,16 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
             throw new SetupException(string.Join('\n', _open));
         }
 
-        if (_tables.Any(table => table.Ungrouped.Count > 0))
+        var numbers = _tables.SelectMany(table => table.Ungrouped).Select(ids => ids.Target).ToHashSet();
+        if (numbers.Count > 0)
         {
+            // The same ids in another file must go on matching, also in a column that has others among them.
+            foreach (var table in _tables)
+            {
+                table.Ungrouped = Array.FindAll(
+                    _ids[table], ids => ids.Example is not null && numbers.Contains(ids.Target));
+            }
+
             // Records stand in the order of their ids.
             using var written = _records!;
             _records = NewSort();
@@ -109,7 +117,7 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
 
     private GroupedIds[] FindUngrouped(MappedTable table)
     {
-        var grouped = Array.FindAll(_ids[table], ids => ids.Example is not null);
+        var grouped = Array.FindAll(_ids[table], ids => ids.AreAllGrouped);
         return grouped is [{ Example: { } example } first, ..] && (choice.IdsAreNumbers ?? Ask(table, new OpenQuestion(
             $"{first.Target} ids such as {example} have a thousands separator, as spreadsheets add it, and would not "
                 + $"match {GroupedIds.Digits(example)} elsewhere. Are they numbers? If they were imported as written "

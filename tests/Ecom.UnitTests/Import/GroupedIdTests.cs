@@ -60,6 +60,17 @@ public sealed class GroupedIdTests : IDisposable
         Assert.Contains("\"product_id\":\"1.001\"", Texts(history)[0], StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Ids_that_are_numbers_in_one_file_are_so_in_all()
+    {
+        var pure = _files.Write("a.csv", $"{Header}1;1,001;Mug;1;2026-03-01;5;k;\n");
+        var mixed = _files.Write("b.csv", $"{Header}2;CUP;Cup;1;2026-03-02;5;k;\n2;1,001;Mug;1;2026-03-02;5;k;\n");
+
+        var orders = Texts(_files.Read([pure, mixed], _numbers));
+
+        Assert.Equal(2, orders.Count(order => order.Contains("\"product_id\":\"1001\"", StringComparison.Ordinal)));
+    }
+
     private static string[] Texts(History history) => [.. ShopFiles.Events(history).Select(item => item.GetRawText())];
 
     // The third row goes on with the order of the second.
