@@ -19,7 +19,8 @@ internal sealed class SalesStore
 
     private const int MostOrders = 256;
 
-    // Sales of a page of products by day, with what was set aside.
+    // Sales of a page of products by day, with what was set aside. Without "offset 0" the planner may read the lines
+    // of all products for each page, and with a join in place of the arrays a page's lines once for each product.
     private const string DailySales = $"""
         with chosen as (
             select distinct product_id from order_lines
@@ -30,15 +31,18 @@ internal sealed class SalesStore
             limit @count
         ), lines as (
             select product_id, day, units, order_id
-            from order_lines
-            join chosen using (product_id)
-            where day between @From and @To
-              and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
+            from chosen
+            cross join lateral (
+                select day, units, order_id from order_lines
+                where product_id = chosen.product_id and day between @From and @To
+                offset 0) as line
+            where not exists (select from cancelled_orders c where c.order_id = line.order_id)
         ), usual as (
             select product_id, {Bulk} * case
                 when count(*) >= {FewOrders} then percentile_disc({UsualShare}) within group (order by units)
                 when count(*) > 1 then greatest(@UsualUnits, percentile_disc(0.5) within group (order by units))
-                else @UsualUnits end as most
+                else @UsualUnits end as most,
+                array_agg(day) as line_days, array_agg(units) as line_units, array_agg(order_id) as line_orders
             from lines
             group by product_id
         ), daily as (
@@ -48,8 +52,8 @@ internal sealed class SalesStore
                    coalesce(sum(units) filter (where units > most), 0) as set_aside,
                    jsonb_agg(jsonb_build_object('orderId', order_id, 'day', day, 'units', units))
                        filter (where units > most) as large
-            from lines
-            join usual using (product_id)
+            from usual
+            cross join unnest(line_days, line_units, line_orders) as line (day, units, order_id)
             group by product_id, day
         ), sales as (
             select product_id, array_agg(day order by day) as days, array_agg(units order by day) as units,
