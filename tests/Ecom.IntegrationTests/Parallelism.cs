@@ -1,3 +1,4 @@
+using System.Reflection;
 using Ecom.IntegrationTests.EndToEnd;
 using Ecom.IntegrationTests.Fraud;
 using Ecom.IntegrationTests.Ingestion;
@@ -5,31 +6,92 @@ using Ecom.IntegrationTests.Messaging;
 using Ecom.IntegrationTests.Training;
 using Xunit;
 using Xunit.Abstractions;
+using Xunit.Sdk;
 
-// Tests mostly wait for servers: more classes at once than there are cores, but not so many that servers starve.
-[assembly: CollectionBehavior(MaxParallelThreads = 7)]
-[assembly: TestCollectionOrderer("Ecom.IntegrationTests.LongestFirst", "Ecom.IntegrationTests")]
+[assembly: TestFramework("Ecom.IntegrationTests.LongestFirst", "Ecom.IntegrationTests")]
 
 namespace Ecom.IntegrationTests;
 
-/// <summary>Classes that take longest begin first, so that the others do not wait for them at the end.</summary>
-public sealed class LongestFirst : ITestCollectionOrderer
+/// <summary>Classes that take longest start first, so that the others do not wait for them at the end.</summary>
+/// <remarks>An orderer is not enough: xunit queues all classes at once, and the thread pool picks the order.</remarks>
+public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(diagnostics)
 {
+    // Tests mostly wait for servers: more classes at once than there are cores, but not so many that servers starve.
+    private const int ClassesAtOnce = 7;
+
     private static readonly Type[] _longest =
     [
         typeof(FaultTests), typeof(PackageTests), typeof(BackupTests), typeof(BrokerTests), typeof(RunTests),
         typeof(RetryTests), typeof(SimulatedRingTests), typeof(FeatureStore.RedisLossTests),
+        typeof(FeatureStore.RedisClusterTests), typeof(RedisLossTests), typeof(KillTests),
         typeof(Recommendation.SeenTests), typeof(Recommendation.ServingTests), typeof(RegistryTests),
-        typeof(Recommendation.ExperimentTests), typeof(Recommendation.BoughtTogetherTests),
-        typeof(Recommendation.ClientContractTests), typeof(Recommendation.RecommendationTests),
-        typeof(Recommendation.RuleTests), typeof(Replicas.ReplicaTests), typeof(FraudRunTests), typeof(DeepRunTests),
-        typeof(KillTests), typeof(NoBrokerTests),
+        typeof(Recommendation.ExperimentTests), typeof(FraudRunTests), typeof(DatabaseStateTests), typeof(ModelTests),
+        typeof(ShopPageTests), typeof(Replicas.ReplicaTests), typeof(FeatureStore.LogFillTests), typeof(NoBrokerTests),
+        typeof(DeepRunTests), typeof(Recommendation.BoughtTogetherTests), typeof(Recommendation.RecommendationTests),
+        typeof(Recommendation.ClientContractTests), typeof(Recommendation.RuleTests), typeof(LiveFeatureTests),
+        typeof(ConsumerWatchTests), typeof(Forecasting.RelearningTests), typeof(Profiling.SegmentTests),
+        typeof(OfficialLibraryTests), typeof(DatabaseTests), typeof(Profiling.LifetimeTests),
+        typeof(Recommendation.OutcomeTests), typeof(Recommendation.RedisClusterTests),
+        typeof(Recommendation.SegmentTests), typeof(Recommendation.ExplanationTests), typeof(Replicas.LeaseTests),
     ];
 
     /// <inheritdoc />
-    public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
-        testCollections.OrderBy(collection => _longest
-            .TakeWhile(type => !collection.DisplayName.EndsWith(type.FullName!, StringComparison.Ordinal)).Count());
+    protected override ITestFrameworkExecutor CreateExecutor(AssemblyName assemblyName) =>
+        new Executor(assemblyName, SourceInformationProvider, DiagnosticMessageSink);
+
+    // The others follow with the most tests first.
+    private static (int Place, int Tests) RankOf(IGrouping<ITestCollection, IXunitTestCase> tests) =>
+        (_longest.TakeWhile(type => type.FullName != tests.First().TestMethod.TestClass.Class.Name).Count(),
+            -tests.Count());
+
+    private sealed class Executor(AssemblyName name, ISourceInformationProvider sources, IMessageSink diagnostics)
+        : XunitTestFrameworkExecutor(name, sources, diagnostics)
+    {
+        protected override async void RunTestCases(
+            IEnumerable<IXunitTestCase> testCases,
+            IMessageSink executionMessageSink,
+            ITestFrameworkExecutionOptions executionOptions)
+        {
+            using var runner = new Runner(
+                TestAssembly, testCases, DiagnosticMessageSink, executionMessageSink, executionOptions);
+            await runner.RunAsync();
+        }
+    }
+
+    private sealed class Runner(
+        ITestAssembly assembly,
+        IEnumerable<IXunitTestCase> tests,
+        IMessageSink diagnostics,
+        IMessageSink results,
+        ITestFrameworkExecutionOptions options)
+        : XunitTestAssemblyRunner(assembly, tests, diagnostics, results, options)
+    {
+        protected override async Task<RunSummary> RunTestCollectionsAsync(
+            IMessageBus messageBus, CancellationTokenSource cancellationTokenSource)
+        {
+            var summary = new RunSummary();
+            var alone = TestCases
+                .GroupBy(test => test.TestMethod.TestClass.TestCollection, TestCollectionComparer.Instance)
+                .OrderBy(RankOf)
+                .ToLookup(collection => collection.Key.DisplayName == MeasuredAlone.Name);
+            await RunAsync(alone[false]);
+            await RunAsync(alone[true]);
+            return summary;
+
+            Task RunAsync(IEnumerable<IGrouping<ITestCollection, IXunitTestCase>> collections) => Parallel.ForEachAsync(
+                collections,
+                new ParallelOptions { MaxDegreeOfParallelism = ClassesAtOnce },
+                async (collection, _) =>
+                {
+                    var ran = await RunTestCollectionAsync(
+                        messageBus, collection.Key, collection, cancellationTokenSource);
+                    lock (summary)
+                    {
+                        summary.Aggregate(ran);
+                    }
+                });
+        }
+    }
 }
 
 /// <summary>For tests that measure speed: they run one after the other when all others are done.</summary>
