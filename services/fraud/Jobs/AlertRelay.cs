@@ -25,27 +25,26 @@ internal sealed partial class AlertRelay(EventLog events, Broker broker, Leases 
 
     private const int EventsAtOnce = 100;
     private const int MostDeliveries = 20;
-    private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(100);
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         await DeclareAsync(cancellation);
         await using var channel = await broker.OpenChannelAsync(cancellation);
-        while (!cancellation.IsCancellationRequested)
-        {
-            var waiting = await events.ListUnpublishedAsync(EventsAtOnce, cancellation);
-            foreach (var one in waiting)
-            {
-                await PublishAsync(channel, one, cancellation);
-                await events.MarkPublishedAsync([one.Position], cancellation);
-                Telemetry.AlertsPublished.Add(1);
-            }
+        await events.ListenAsync(() => RelayAsync(channel, cancellation), cancellation);
+    }
 
-            if (waiting.Count < EventsAtOnce)
-            {
-                await Task.Delay(_poll, cancellation);
-            }
+    /// <returns>Whether more may be waiting.</returns>
+    private async Task<bool> RelayAsync(IChannel channel, CancellationToken cancellation)
+    {
+        var waiting = await events.ListUnpublishedAsync(EventsAtOnce, cancellation);
+        foreach (var one in waiting)
+        {
+            await PublishAsync(channel, one, cancellation);
+            await events.MarkPublishedAsync([one.Position], cancellation);
+            Telemetry.AlertsPublished.Add(1);
         }
+
+        return waiting.Count == EventsAtOnce;
     }
 
     private async Task DeclareAsync(CancellationToken cancellation)

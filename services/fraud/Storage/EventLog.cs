@@ -1,3 +1,4 @@
+using System.Data;
 using Ecom.Fraud.Alerts;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
@@ -33,7 +34,8 @@ internal sealed class EventLog(NpgsqlDataSource database, TimeProvider clock)
                 with ordinality as event (
                     event_id, alert_id, case_id, kind, version, body, message_type, routing_key, made_by, trace_parent,
                     at, number)
-            order by number
+            order by number;
+            notify alert_events
             """;
 
         return connection.ExecuteAsync(
@@ -53,6 +55,34 @@ internal sealed class EventLog(NpgsqlDataSource database, TimeProvider clock)
                 times = events.Select(one => one.At.UtcDateTime).ToArray(),
             },
             cancellation);
+    }
+
+    /// <summary>Calls <paramref name="read"/> whenever events were added, until it throws or is cancelled.</summary>
+    /// <param name="read">Says whether more are waiting; it is then called again at once.</param>
+    /// <param name="cancellation">Ends it.</param>
+    public async Task ListenAsync(Func<Task<bool>> read, CancellationToken cancellation)
+    {
+        await using var listener = await database.OpenConnectionAsync(cancellation);
+        await listener.ExecuteAsync("listen alert_events", null, cancellation);
+        try
+        {
+            while (true)
+            {
+                if (!await read())
+                {
+                    // A replica of an earlier release does not notify.
+                    await listener.WaitAsync(TimeSpan.FromSeconds(1), cancellation);
+                }
+            }
+        }
+        finally
+        {
+            // The connection goes back to the pool: it must not go on listening there.
+            if (listener.State == ConnectionState.Open)
+            {
+                await listener.ExecuteAsync("unlisten *", null, CancellationToken.None);
+            }
+        }
     }
 
     /// <summary>Position of the newest event; 0 if there is none.</summary>
