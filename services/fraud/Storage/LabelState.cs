@@ -44,7 +44,14 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
     /// <returns>How many were counted.</returns>
     public async Task<int> CountAsync(long after, int limit, CancellationToken cancellation)
     {
+        const string First = "select min(position) from labels where counted is null and position > @after";
+
         await using var connection = await database.OpenConnectionAsync(cancellation);
+        if (await connection.ExecuteScalarAsync<long?>(First, new { after }, cancellation) is null)
+        {
+            return 0;
+        }
+
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await Locks.ShareErasureAsync(connection, cancellation);
         var rows = await connection.QueryAsync<LabelRow>(Uncounted, new { after, limit }, cancellation);

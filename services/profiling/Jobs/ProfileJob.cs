@@ -106,6 +106,13 @@ internal sealed class ProfileJob(
                 _visitsAt = clock.GetUtcNow();
             }
 
+            // Whoever did nothing for long enough is marked here, so that nobody enters an audience late.
+            await audiences.TurnAsync(clock.GetUtcNow(), cancellation);
+            if (!await customers.IsAnyMarkedAsync(cancellation))
+            {
+                return;
+            }
+
             // What came since the news were taken waits for the next ones: else most profiles would be made twice.
             await RefreshNewsAsync(served, visits, cancellation);
             done = await RefreshAsync(
@@ -115,11 +122,9 @@ internal sealed class ProfileJob(
         while (done.Count == BatchSize);
     }
 
-    // One pass in the order of ids: a customer who changes all the time cannot keep the job busy for ever. Whoever
-    // did nothing for long enough is found here too, so that nobody enters an audience late.
+    // One pass in the order of ids: a customer who changes all the time cannot keep the job busy for ever.
     private async Task RefreshNewsAsync(ServedSegments? served, bool visits, CancellationToken cancellation)
     {
-        await audiences.TurnAsync(clock.GetUtcNow(), cancellation);
         IReadOnlyList<string> done;
         var after = string.Empty;
         do

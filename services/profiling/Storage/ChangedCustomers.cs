@@ -16,6 +16,10 @@ internal sealed class ChangedCustomers(NpgsqlDataSource database)
         await database.ExecuteAsync(Sql, null, cancellation, timeoutSeconds: 0);
     }
 
+    /// <summary>Whether anybody is marked, for whatever reason.</summary>
+    public Task<bool> IsAnyMarkedAsync(CancellationToken cancellation) => database.ExecuteScalarAsync<bool>(
+        "select min(customer_id) is not null from changed_customers", null, cancellation);
+
     /// <summary>Marks every customer if profiles were made for another life of Redis.</summary>
     public async Task MarkLostAsync(string epoch, CancellationToken cancellation)
     {

@@ -71,6 +71,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
         DateTimeOffset since, CancellationToken cancellation)
     {
         const string Sql = """
+            select clock_timestamp();
             select product_id, version, name, brand, category, price, currency, stock, active,
                    available_from, available_until, attributes,
                    coalesce(left_over <= 0, false) as sold_out
@@ -79,9 +80,9 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             """;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        var now = await connection.ExecuteScalarAsync<DateTime>("select clock_timestamp()", null, cancellation);
-        var changed = await connection.QueryAsync<CatalogueProduct>(Sql, new { since }, cancellation);
-        return (changed.AsList(), new DateTimeOffset(now));
+        await using var results = await connection.QueryMultipleAsync(Sql, new { since }, cancellation);
+        var now = await results.ReadSingleAsync<DateTime>();
+        return ((await results.ReadAsync<CatalogueProduct>()).AsList(), new DateTimeOffset(now));
     }
 }
 

@@ -56,8 +56,6 @@ public sealed partial class GenerationWatch(
             _losses.Add(1);
             LogLost(generations.Active.Number);
         }
-
-        await generations.RefreshAsync(cancellation);
     }
 
     [LoggerMessage(
