@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
@@ -10,6 +11,9 @@ namespace Ecom.Forecasting.Demand;
 internal sealed class SalesCalendar(
     IReadOnlyList<Promotion> promotions, IReadOnlyDictionary<(string Category, DateOnly Day), double> seen)
 {
+    // A run asks about each day of each product several times.
+    private readonly ConcurrentDictionary<DateOnly, Promotion[]> _byDay = new();
+
     /// <summary>Differs once a promotion was told, changed or deleted.</summary>
     public int Fingerprint => promotions.Aggregate(0, (hash, one) => HashCode.Combine(
         hash, one.Category, string.Join('\n', one.Products ?? []), one.FirstDay, one.LastDay, one.Discount));
@@ -28,8 +32,11 @@ internal sealed class SalesCalendar(
     private double PromotionOn(DateOnly day, ProductPrices product) => PlannedOn(day, product)
         ?? (product.Category is { } category ? seen.GetValueOrDefault((category, day), 1) : 1);
 
-    private double? PlannedOn(DateOnly day, ProductPrices product) => 1 - promotions.FirstOrDefault(
-        one => one.FirstDay <= day && day <= one.LastDay && one.Covers(product.ProductId, product.Category))?.Discount;
+    private double? PlannedOn(DateOnly day, ProductPrices product) =>
+        1 - Array.Find(PromotionsOn(day), one => one.Covers(product.ProductId, product.Category))?.Discount;
+
+    private Promotion[] PromotionsOn(DateOnly day) => _byDay.GetOrAdd(
+        day, static (day, all) => [.. all.Where(one => one.FirstDay <= day && day <= one.LastDay)], promotions);
 
     // Before the first price that is known it was that one.
     private static double ListRatioOn(DateOnly day, ProductPrices product)

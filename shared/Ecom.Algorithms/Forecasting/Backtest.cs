@@ -97,6 +97,17 @@ public static class Backtest
             (CountWithin(newer, before.Outer) + CountWithin(older, after.Outer)) / all);
     }
 
-    private static int CountWithin(double[][] errors, double[] margins) => errors.Sum(
-        row => row.Index().Count(error => Math.Abs(error.Item) <= margins[error.Index] + 1e-12));
+    private static int CountWithin(double[][] errors, double[] margins)
+    {
+        var count = 0;
+        foreach (var row in errors)
+        {
+            for (var step = 0; step < row.Length; step++)
+            {
+                count += Math.Abs(row[step]) <= margins[step] + 1e-12 ? 1 : 0;
+            }
+        }
+
+        return count;
+    }
 }
