@@ -38,9 +38,13 @@ internal static class Composition
         builder.Services.AddSingleton<MarketPriceStore>();
         builder.Services.AddSingleton<CorrectionStore>();
         builder.Services.AddSingleton<EventStore>();
+        builder.Services.AddSingleton<FixedMethodStore>();
         builder.Services.AddSingleton<DemandForecaster>();
         builder.Services.AddSingleton<DemandReader>();
         builder.Services.AddSingleton<ShopModel>();
+        builder.Services.AddSingleton<LatestLearning>();
+        builder.Services.AddSingleton<MethodComparison>();
+        builder.Services.AddSingleton<ForecastUpdates>();
         builder.Services.AddHostedService<ForecastJob>();
         builder.Services.AddReplenishment();
     }
@@ -49,6 +53,7 @@ internal static class Composition
     {
         app.MapServiceDefaults();
         app.MapForecasts();
+        app.MapMethods();
         app.MapTotals();
         app.MapReplenishment();
         app.MapPromotions();

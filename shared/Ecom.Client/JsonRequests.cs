@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -44,8 +45,8 @@ internal sealed class JsonRequests(HttpClient http)
 
         using (response)
         {
-            return response.IsSuccessStatusCode
-                ? (await response.Content.ReadFromJsonAsync<T>(_json, cancellation))!
+            return response.StatusCode == HttpStatusCode.NoContent ? default!
+                : response.IsSuccessStatusCode ? (await response.Content.ReadFromJsonAsync<T>(_json, cancellation))!
                 : throw await EcomRequestException.OfAsync(response, cancellation);
         }
     }

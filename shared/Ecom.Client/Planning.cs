@@ -15,7 +15,14 @@ public sealed record ProductForecast(
     double Next28Days,
     double ReorderPoint,
     double OrderUpTo,
-    IReadOnlyList<ForecastDay> Days);
+    IReadOnlyList<ForecastDay> Days)
+{
+    /// <summary>The method that a planner has fixed; null if back-tests choose.</summary>
+    public string? FixedMethod { get; init; }
+
+    /// <summary>Units sold so far on the day after the origin; null unless they have raised the forecast.</summary>
+    public int? UnitsToday { get; init; }
+}
 
 /// <summary>Expected units of one day, and the bounds of its intervals.</summary>
 /// <param name="Day">The day.</param>

@@ -8,5 +8,5 @@ namespace Ecom.Forecasting.Consumers;
 internal sealed class OrderCancelledConsumer(SalesStore sales) : IConsumer<OrderCancelled>
 {
     public Task Consume(ConsumeContext<OrderCancelled> context) =>
-        sales.CancelAsync(context.Message.OrderId, context.CancellationToken);
+        sales.CancelAsync(context.Message.OrderId, context.Message.Backfill, context.CancellationToken);
 }

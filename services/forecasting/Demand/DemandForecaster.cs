@@ -37,8 +37,9 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
         double[] lists = [.. ratios.Select((_, day) => prices.ListRatioOn(origin.AddDays(day + 1)))];
         bool[] promoted = [.. ratios.Zip(lists, (ratio, list) => ratio < list)];
         var usual = known.Usual(product, shop);
-        var (selected, stock, total) = _recipe.Plan(
-            usual.Units,
+        var wholeDays = series.Days.Count(day => day <= origin);
+        var plan = _recipe.Plan(
+            usual,
             known.Demand?.For(usual),
             policy,
             [
@@ -46,20 +47,25 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
                     * known.Events.Of(shop.Events.On(origin.AddDays(day + 1), prices.Category))
                     * product.CorrectionOn(origin.AddDays(day + 1))
                     * (origin.AddDays(day + 1) > sales.LastDay ? 0 : 1)),
-            ]);
+            ],
+            product.Method,
+            wholeDays > 0 ? product.Today : null);
+        var (selected, stock, total) = plan;
         var forecast = selected.Forecast;
         return new ProductForecast
         {
             ProductId = sales.ProductId,
             Origin = origin,
+            UnitsToday = plan.IsRaised || wholeDays == 0 ? (int?)product.Today?.Units : null,
             Method = selected.Winner.Method,
+            FixedMethod = product.Method,
             Point = forecast.Point,
             Low80 = forecast.Low80,
             High80 = forecast.High80,
             Low95 = forecast.Low95,
             High95 = forecast.High95,
             Backtests = [.. selected.Backtests.Select(MethodBacktest.From)],
-            HistoryDays = series.Units.Length,
+            HistoryDays = wholeDays,
             Next28Days = total.Expected,
             TotalLow80 = total.Low80,
             TotalHigh80 = total.High80,

@@ -1,27 +1,10 @@
 using System.Runtime.CompilerServices;
+using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Demand;
-
-/// <summary>What is known of one product.</summary>
-/// <param name="Sales">What it sold, as it is stored.</param>
-/// <param name="Series">The same, day by day.</param>
-/// <param name="Prices">What it costs, and did.</param>
-/// <param name="Supply">How it is bought; null if that was not told.</param>
-/// <param name="Corrections">What people said of coming days.</param>
-internal sealed record ProductHistory(
-    ProductSales Sales,
-    DemandSeries Series,
-    ProductPrices Prices,
-    ProductSupply? Supply,
-    IEnumerable<Correction> Corrections)
-{
-    /// <summary>Demand of a coming day against what is forecast of it.</summary>
-    public double CorrectionOn(DateOnly day) =>
-        Corrections.FirstOrDefault(one => one.FirstDay <= day && day <= one.LastDay)?.Factor ?? 1;
-}
 
 /// <summary>What is known of the shop as a whole.</summary>
 /// <param name="Lines">Order lines by day.</param>
@@ -30,6 +13,9 @@ internal sealed record ShopDays(IReadOnlyDictionary<DateOnly, long> Lines, Sales
 {
     /// <summary>When the shop sells otherwise than usual.</summary>
     public EventCalendar Events { get; init; } = EventCalendar.None;
+
+    /// <summary>Units that four in five of its order lines have at most.</summary>
+    public int UsualUnits { get; init; } = 1;
 }
 
 /// <summary>Reads the demand of all products that sell, batch by batch, by product id.</summary>
@@ -40,10 +26,12 @@ internal sealed class DemandReader(
     SupplyStore supplies,
     CorrectionStore corrections,
     EventStore events,
+    FixedMethodStore methods,
     Shop shop,
     IOptions<ForecastingOptions> options)
 {
-    private const int BatchSize = 200;
+    /// <summary>Most products that are read at once.</summary>
+    public const int BatchSize = 200;
 
     private string HolidaysOf => options.Value.Holidays is { Length: > 0 } own ? own : shop.Description.Country;
 
@@ -60,41 +48,74 @@ internal sealed class DemandReader(
             .. await events.ReadAsync(FirstDay(origin), 0, int.MaxValue, cancellation),
             .. PublicHolidays.Of(HolidaysOf, FirstDay(origin).Year, origin.Year + 2),
         ]),
+        UsualUnits = await sales.ReadUsualUnitsAsync(FirstDay(origin), origin, cancellation),
     };
 
+    /// <summary>Whole days only, as learning needs them.</summary>
     /// <param name="after">Products after this id.</param>
     /// <param name="origin">Last day of every series.</param>
     /// <param name="shop">The whole shop.</param>
     /// <param name="cancellation">Stops the queries.</param>
-    public async IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadAsync(
-        string after,
-        DateOnly origin,
-        ShopDays shop,
-        [EnumeratorCancellation] CancellationToken cancellation)
+    public IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadAsync(
+        string after, DateOnly origin, ShopDays shop, CancellationToken cancellation) =>
+        ReadAsync(after, WindowOf(origin, origin, shop), shop, cancellation);
+
+    /// <summary>The same with what the day after the origin has sold so far, and the products that began on it.
+    /// </summary>
+    public IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadWithTodayAsync(
+        string after, DateOnly origin, ShopDays shop, CancellationToken cancellation) =>
+        ReadAsync(after, WindowOf(origin, origin.AddDays(1), shop), shop, cancellation);
+
+    /// <summary>Those of some products that sell, with what the day after the origin has sold so far.</summary>
+    public async Task<IReadOnlyList<ProductHistory>> ReadAsync(
+        string[] productIds, DateOnly origin, ShopDays shop, CancellationToken cancellation)
     {
-        var (first, soldSince) = (FirstDay(origin), origin.AddDays(-options.Value.ActiveDays));
-        var usual = await sales.ReadUsualUnitsAsync(first, origin, cancellation);
-        while (await sales.ReadAsync(after, soldSince, first, origin, usual, BatchSize, cancellation)
-            is { Count: > 0 } batch)
+        var window = WindowOf(origin, origin.AddDays(1), shop);
+        return await CompleteAsync(await sales.ReadAsync(productIds, window, cancellation), window, shop, cancellation);
+    }
+
+    private async IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadAsync(
+        string after, SalesWindow window, ShopDays shop, [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        while (await sales.ReadAsync(after, window, BatchSize, cancellation) is { Count: > 0 } batch)
         {
-            string[] ids = [.. batch.Select(product => product.ProductId)];
-            var stockOuts = await stock.ReadStockOutsAsync(ids, cancellation);
-            var supply = await supplies.ReadAsync(ids, cancellation);
-            var known = await prices.ReadAsync(ids, cancellation);
-            var corrected = await corrections.ReadAsync(ids, origin, cancellation);
-            yield return
-            [
-                .. batch.Select(product => new ProductHistory(
-                    product,
-                    DemandSeries.From(
-                        product, stockOuts[product.ProductId], shop.Lines, origin, options.Value.HistoryDays),
-                    known.GetValueOrDefault(product.ProductId) ?? new ProductPrices { ProductId = product.ProductId },
-                    supply.GetValueOrDefault(product.ProductId),
-                    corrected[product.ProductId])),
-            ];
+            yield return await CompleteAsync(batch, window, shop, cancellation);
             after = batch[^1].ProductId;
         }
     }
+
+    private async Task<IReadOnlyList<ProductHistory>> CompleteAsync(
+        IReadOnlyList<ProductSales> batch, SalesWindow window, ShopDays shop, CancellationToken cancellation)
+    {
+        var origin = window.Origin;
+        string[] ids = [.. batch.Select(product => product.ProductId)];
+        var stockOuts = await stock.ReadStockOutsAsync(ids, cancellation);
+        var supply = await supplies.ReadAsync(ids, cancellation);
+        var known = await prices.ReadAsync(ids, cancellation);
+        var corrected = await corrections.ReadAsync(ids, origin, cancellation);
+        var wanted = await methods.ReadAsync(ids, cancellation);
+        return [.. batch.Select(HistoryOf)];
+
+        ProductHistory HistoryOf(ProductSales product)
+        {
+            // A product that began today has no other day: it is forecast as it will be tomorrow if it sells no more.
+            var (id, last) = (product.ProductId, product.Days[0] > origin ? window.To : origin);
+            return new ProductHistory(
+                product,
+                DemandSeries.From(product, stockOuts[id], shop.Lines, last, options.Value.HistoryDays),
+                known.GetValueOrDefault(id) ?? new ProductPrices { ProductId = id },
+                supply.GetValueOrDefault(id),
+                corrected[id])
+            {
+                Method = wanted.GetValueOrDefault(id)?.Method,
+                Today = product.Days[^1] > origin ? new SalesSoFar(product.Units[^1], product.Orders[^1]) : null,
+                SoldOnlyToday = !product.Days.Any(day => window.SoldSince <= day && day <= origin),
+            };
+        }
+    }
+
+    private SalesWindow WindowOf(DateOnly origin, DateOnly to, ShopDays shop) =>
+        new(FirstDay(origin), origin.AddDays(-options.Value.ActiveDays), origin, to, shop.UsualUnits);
 
     private DateOnly FirstDay(DateOnly origin) => origin.AddDays(1 - options.Value.HistoryDays);
 }

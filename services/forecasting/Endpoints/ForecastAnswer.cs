@@ -14,11 +14,17 @@ internal sealed record ForecastAnswer
 
     public string? Category { get; init; }
 
-    /// <summary>The method that won the back-test.</summary>
+    /// <summary>The method that was fixed, or else won the back-test.</summary>
     public required string Method { get; init; }
 
-    /// <summary>Last day of sales that it knows.</summary>
+    /// <summary>The method that a planner has fixed; null if back-tests choose.</summary>
+    public string? FixedMethod { get; init; }
+
+    /// <summary>Last whole day of sales that it knows.</summary>
     public required DateOnly Origin { get; init; }
+
+    /// <summary>Units sold so far on the day after it; null unless they have raised the forecast.</summary>
+    public int? UnitsToday { get; init; }
 
     public required DateTimeOffset ForecastedAt { get; init; }
 
@@ -37,10 +43,8 @@ internal sealed record ForecastAnswer
     /// <summary>Coming days with a promotion or a planned price that the forecast cannot count with.</summary>
     public required int DaysOfUnknownEffect { get; init; }
 
-    /// <summary>Says so in words; null if there are no such days.</summary>
-    public string? Warning => DaysOfUnknownEffect == 0 ? null
-        : "The effect of the planned promotion or price is unknown: prices changed too rarely to tell. Units are "
-            + "forecast as at today's list price. Send past promotions, or correct these days by hand.";
+    /// <summary>Says so in words, and if the fixed method could not be used; null if neither holds.</summary>
+    public string? Warning => $"{OfUnknownEffect} {OfFixedMethod}".Trim() is { Length: > 0 } words ? words : null;
 
     /// <summary>Units of unusually large orders that the forecast leaves out; null without any.</summary>
     public int? UnitsSetAside { get; init; }
@@ -62,6 +66,13 @@ internal sealed record ForecastAnswer
 
     public required double OrderUpTo { get; init; }
 
+    private string? OfUnknownEffect => DaysOfUnknownEffect == 0 ? null
+        : "The effect of the planned promotion or price is unknown: prices changed too rarely to tell. Units are "
+            + "forecast as at today's list price. Send past promotions, or correct these days by hand.";
+
+    private string? OfFixedMethod => FixedMethod is null || FixedMethod == Method ? null
+        : $"The fixed method {FixedMethod} is not learnt for this product at present, so back-tests chose {Method}.";
+
     public static ForecastAnswer From(ProductForecast forecast)
     {
         return new ForecastAnswer
@@ -70,7 +81,9 @@ internal sealed record ForecastAnswer
             Name = forecast.Name,
             Category = forecast.Category,
             Method = forecast.Method,
+            FixedMethod = forecast.FixedMethod,
             Origin = forecast.Origin,
+            UnitsToday = forecast.UnitsToday,
             ForecastedAt = forecast.ForecastedAt,
             HistoryDays = forecast.HistoryDays,
             Next28Days = forecast.Next28Days,

@@ -17,7 +17,10 @@ internal static class ForecastEndpoints
             .WithName(nameof(GetForecast))
             .WithSummary("Expected demand of a product, day by day, with 80 % and 95 % intervals and the back-test.")
             .WithDescription("daysOfUnknownEffect have a promotion or a planned price that the forecast cannot count "
-                + "with; warning says why. ordersSetAside names the ten largest one-off orders that it leaves out.")
+                + "with; warning says why. ordersSetAside names the ten largest one-off orders that it leaves out. "
+                + "Live orders and cancellations update it within seconds, without learning again. Today counts once "
+                + "it has sold clearly more than was expected of the whole day, or is the product's first day; "
+                + "unitsToday says so. Accuracy is judged by forecasts without these updates.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/plot", GetPlot)
@@ -62,7 +65,7 @@ internal static class ForecastEndpoints
         return TypedResults.Text(ForecastPlot.Draw(name, sold, forecast), "image/svg+xml");
     }
 
-    private static ProblemHttpResult NoForecast() => TypedResults.Problem(
+    public static ProblemHttpResult NoForecast() => TypedResults.Problem(
         title: "No forecast",
         detail: "Unknown, not sold recently or not forecast yet: see GET /v1/forecast-runs.",
         statusCode: StatusCodes.Status404NotFound);

@@ -9,13 +9,14 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Forecasting.Jobs;
 
 /// <summary>
-/// Forecasts every product that sells from whole days: one that is not over says little of itself. It goes batch by
-/// batch, with the cursor saved in the batch's transaction, so that this replica or another goes on where it stopped.
+/// Forecasts every product that sells, and between such runs those that sold. A run goes batch by batch, with the
+/// cursor saved in the batch's transaction, so that this replica or another goes on where it stopped.
 /// </summary>
 internal sealed partial class ForecastJob(
     SalesStore sales,
     DemandReader demand,
-    ShopModel shopModel,
+    LatestLearning learning,
+    ForecastUpdates updates,
     ForecastStore forecasts,
     ForecastRecords records,
     ForecastWeeks weeks,
@@ -39,40 +40,44 @@ internal sealed partial class ForecastJob(
             await forecasts.RequestFreshRunAsync(cancellation);
         }
 
-        if (await IsDueAsync(cancellation) && await sales.ReadLastDayAsync(cancellation) is { } lastDay)
+        var last = await forecasts.FindLastRunAsync(cancellation);
+        var fresh = clock.GetUtcNow() - last?.FinishedAt < options.Value.RefreshInterval ? last : null;
+        if ((fresh is not null && (!fresh.HasStale || updates.IsResting))
+            || await sales.ReadLastDayAsync(cancellation) is not { } lastDay)
         {
-            var run = await forecasts.RequestRunAsync(cancellation);
-            using var span = Telemetry.Source.StartActivity("forecast demand");
-            await span.WatchAsync(ForecastAllAsync(run, lastDay, cancellation));
+            return;
         }
-    }
 
-    private async Task<bool> IsDueAsync(CancellationToken cancellation) =>
-        await forecasts.ReadRunsAsync(1, cancellation) is not [{ FinishedAt: { } finished }]
-        || clock.GetUtcNow() - finished >= options.Value.RefreshInterval;
+        // The first sale of a new day starts a run: all forecasts begin on the same day.
+        if (fresh?.Origin == lastDay)
+        {
+            await updates.UpdateAsync(fresh.RunId, lastDay, cancellation);
+            return;
+        }
+
+        var run = await forecasts.RequestRunAsync(cancellation);
+        using var span = Telemetry.Source.StartActivity("forecast demand");
+        await span.WatchAsync(ForecastAllAsync(run, lastDay, cancellation));
+    }
 
     private async Task ForecastAllAsync(ForecastRun run, DateOnly origin, CancellationToken cancellation)
     {
         var started = Stopwatch.GetTimestamp();
-        await sales.FollowTimeZoneAsync(cancellation);
-        var sold = await demand.ReadShopAsync(origin, cancellation);
-        var known = await shopModel.LearnAsync(origin, sold, cancellation);
-        var products = run.Products;
-        await foreach (var batch in demand.ReadAsync(run.ProductCursor, origin, sold, cancellation))
+        if (run.ProductCursor.Length == 0)
         {
-            var now = clock.GetUtcNow();
-            var made = batch
-                .Select(product => forecaster.Forecast(product, sold, known, origin, now) with { RunId = run.RunId })
-                .ToArray();
-            products += made.Length;
-            await forecasts.SaveAsync(run.RunId, made, made[^1].ProductId, cancellation);
-            await corrections.KeepAsync(
-                [.. batch.Zip(made).SelectMany(pair => DemandForecaster.Corrected(pair.First, pair.Second))],
-                cancellation);
-            Count(made);
+            await forecasts.ForgetStaleAsync(cancellation);
         }
 
-        await forecasts.FinishRunAsync(run.RunId, cancellation);
+        await sales.FollowTimeZoneAsync(cancellation);
+        var learnt = await learning.LearnAsync(run.RunId, origin, cancellation);
+        var products = run.Products;
+        await foreach (var batch in demand.ReadWithTodayAsync(run.ProductCursor, origin, learnt.Shop, cancellation))
+        {
+            await ForecastBatchAsync(batch, learnt, cancellation);
+            products += batch.Count;
+        }
+
+        await forecasts.FinishRunAsync(run.RunId, origin, cancellation);
         await records.CompareAsync(origin, cancellation);
         await weeks.CompareAsync(origin, cancellation);
         if (await falls.FindAsync(run.RunId, origin, cancellation) is { } fall)
@@ -83,6 +88,27 @@ internal sealed partial class ForecastJob(
         var elapsed = Stopwatch.GetElapsedTime(started);
         Telemetry.RunDuration.Record(elapsed.TotalSeconds);
         LogDone(run.RunId, products, elapsed);
+    }
+
+    // What is judged later must not know any of the sales that it is judged by.
+    private async Task ForecastBatchAsync(
+        IReadOnlyList<ProductHistory> batch, LearntShop learnt, CancellationToken cancellation)
+    {
+        var now = clock.GetUtcNow();
+        ProductForecast[] made = [.. batch.Select(Forecast)];
+        var kept = batch.Zip(made, (product, served) => (Product: product, Served: served))
+            .Where(one => !one.Product.SoldOnlyToday)
+            .Select(one => (
+                one.Product,
+                Forecast: one.Served.UnitsToday is null ? one.Served : Forecast(one.Product with { Today = null })))
+            .ToArray();
+        await forecasts.SaveAsync(learnt.RunId, made, [.. kept.Select(one => one.Forecast)], cancellation);
+        await corrections.KeepAsync(
+            [.. kept.SelectMany(one => DemandForecaster.Corrected(one.Product, one.Forecast))], cancellation);
+        Count(made);
+
+        ProductForecast Forecast(ProductHistory product) =>
+            forecaster.Forecast(product, learnt.Shop, learnt.Known, learnt.Origin, now) with { RunId = learnt.RunId };
     }
 
     private static void Count(IEnumerable<ProductForecast> made)

@@ -19,12 +19,12 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             history_days, next28_days, safety_stock, reorder_point, order_up_to, lead_time_days,
             service_level, units_set_aside, forecasted_at, run_id, price_ratios, total_low80, total_high80,
             total_low95, total_high95, elasticity, elasticity_deviation, elasticity_own_share, expected_price,
-            list_ratios, total_errors, advertising, sold_until, orders_set_aside)
+            list_ratios, total_errors, advertising, sold_until, orders_set_aside, fixed_method, units_today)
         values (@ProductId, @Origin, @Method, @Point, @Low80, @High80, @Low95, @High95, @Backtests::jsonb,
             @HistoryDays, @Next28Days, @SafetyStock, @ReorderPoint, @OrderUpTo, @LeadTimeDays,
             @ServiceLevel, @UnitsSetAside, @ForecastedAt, @RunId, @PriceRatios, @TotalLow80, @TotalHigh80,
             @TotalLow95, @TotalHigh95, @Elasticity, @ElasticityDeviation, @ElasticityOwnShare, @ExpectedPrice,
-            @ListRatios, @TotalErrors, @Advertising, @SoldUntil, @OrdersSetAside::jsonb)
+            @ListRatios, @TotalErrors, @Advertising, @SoldUntil, @OrdersSetAside::jsonb, @FixedMethod, @UnitsToday)
         on conflict (product_id) do update
         set origin = excluded.origin, method = excluded.method, point = excluded.point, low80 = excluded.low80,
             high80 = excluded.high80, low95 = excluded.low95, high95 = excluded.high95,
@@ -40,14 +40,22 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             elasticity_deviation = excluded.elasticity_deviation,
             elasticity_own_share = excluded.elasticity_own_share, expected_price = excluded.expected_price,
             list_ratios = excluded.list_ratios, total_errors = excluded.total_errors,
-            advertising = excluded.advertising, sold_until = excluded.sold_until
+            advertising = excluded.advertising, sold_until = excluded.sold_until,
+            fixed_method = excluded.fixed_method, units_today = excluded.units_today
         """;
 
     static ForecastStore() => SqlMapper.AddTypeHandler(new BacktestsHandler());
 
     /// <summary>Saves a batch, moves the run's cursor and announces the demand, all or nothing.</summary>
+    /// <param name="runId">The run.</param>
+    /// <param name="forecasts">What is served, by product id.</param>
+    /// <param name="kept">What accuracy is judged by: the same without the sales of today, which they forecast.</param>
+    /// <param name="cancellation">Stops it.</param>
     public async Task SaveAsync(
-        long runId, IReadOnlyList<ProductForecast> forecasts, string cursor, CancellationToken cancellation)
+        long runId,
+        IReadOnlyList<ProductForecast> forecasts,
+        IReadOnlyList<ProductForecast> kept,
+        CancellationToken cancellation)
     {
         const string Progress = """
             update forecast_runs
@@ -57,16 +65,65 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        var repriced = await FindRepricedAsync(connection, forecasts, cancellation);
-        await connection.ExecuteAsync(Save, forecasts, cancellation);
-        await ForecastRecords.AddAsync(connection, forecasts, cancellation);
-        await ForecastWeeks.AddAsync(connection, forecasts, cancellation);
-        await connection.ExecuteAsync(Progress, new { runId, cursor, forecasts.Count }, cancellation);
-        await outbox.AddAsync(
-            connection,
-            [.. forecasts.Chunk(100).Select(Announce), .. repriced.Select(AnnouncePrice)],
+        await AnnounceAsync(connection, forecasts, cancellation);
+
+        // Weeks are added up from the stored rows.
+        await connection.ExecuteAsync(Save, kept, cancellation);
+        await ForecastRecords.AddAsync(connection, kept, cancellation);
+        await ForecastWeeks.AddAsync(connection, kept, cancellation);
+        await connection.ExecuteAsync(Save, forecasts.Except(kept).ToArray(), cancellation);
+        await connection.ExecuteAsync(
+            Progress, new { runId, cursor = forecasts[^1].ProductId, forecasts.Count }, cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+
+    /// <summary>
+    /// Replaces and announces the forecasts that have been stale longest, all or nothing. The kept ones stay.
+    /// </summary>
+    /// <param name="count">Most products.</param>
+    /// <param name="forecast">Forecasts them; one that it leaves out sells no more, and loses its forecast.</param>
+    /// <param name="cancellation">Stops it.</param>
+    public async Task UpdateStaleAsync(
+        int count, Func<string[], Task<ProductForecast[]>> forecast, CancellationToken cancellation)
+    {
+        // First: an order that commits later leaves its row for the next time.
+        const string Take = """
+            with taken as (
+                delete from stale_forecasts
+                where product_id = any(array(
+                    select product_id from stale_forecasts group by product_id order by min(noted_at) limit @count))
+                returning product_id
+            )
+            select distinct product_id from taken
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        string[] stale = [.. await connection.QueryAsync<string>(Take, new { count }, cancellation)];
+        var made = await forecast(stale);
+        await AnnounceAsync(connection, made, cancellation);
+        await connection.ExecuteAsync(Save, made, cancellation);
+        await connection.ExecuteAsync(
+            "delete from forecasts where product_id = any(@Gone)",
+            new { Gone = stale.Except(made.Select(one => one.ProductId)).ToArray() },
             cancellation);
         await transaction.CommitAsync(cancellation);
+    }
+
+    /// <summary>For a run that has all products before it: it will see every change so far.</summary>
+    public Task ForgetStaleAsync(CancellationToken cancellation) =>
+        database.ExecuteAsync("delete from stale_forecasts", null, cancellation);
+
+    /// <summary>The newest run and whether forecasts are stale, in one query, as it is asked each second.</summary>
+    /// <returns>Null before the first run.</returns>
+    public Task<LastRun?> FindLastRunAsync(CancellationToken cancellation)
+    {
+        const string Sql = """
+            select run_id, origin, finished_at, exists (select from stale_forecasts) as has_stale
+            from forecast_runs order by run_id desc limit 1
+            """;
+
+        return database.QuerySingleOrDefaultAsync<LastRun>(Sql, null, cancellation);
     }
 
     /// <summary>The forecast of a product that is on sale.</summary>
@@ -144,19 +201,21 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
     }
 
     /// <summary>Ends a run, and with it the forecasts that it did not make again: they sell no more.</summary>
-    public async Task FinishRunAsync(long runId, CancellationToken cancellation)
+    public async Task FinishRunAsync(long runId, DateOnly origin, CancellationToken cancellation)
     {
         const string Sql = """
             delete from forecasts where run_id is distinct from @runId;
             update forecast_runs
-            set state = 'succeeded', finished_at = @now, shop_correlation = @shop, category_correlation = @categories
+            set state = 'succeeded', finished_at = @now, origin = @origin, shop_correlation = @shop,
+                category_correlation = @categories
             where run_id = @runId;
             insert into forecast_runs (state) select 'queued' from forecast_runs where run_id = @runId and again;
             """;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         var (shop, categories) = await ReadCorrelationsAsync(connection, runId, cancellation);
-        await connection.ExecuteAsync(Sql, new { runId, now = clock.GetUtcNow(), shop, categories }, cancellation);
+        await connection.ExecuteAsync(
+            Sql, new { runId, origin, now = clock.GetUtcNow(), shop, categories }, cancellation);
     }
 
     // How far the errors of products go together, in the whole shop and within categories.
@@ -178,6 +237,17 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         }
 
         return (shop.Fit(), categories.Fit());
+    }
+
+    // Before they are saved: prices are compared with the stored ones.
+    private async Task AnnounceAsync(
+        NpgsqlConnection connection, IReadOnlyList<ProductForecast> forecasts, CancellationToken cancellation)
+    {
+        var repriced = await FindRepricedAsync(connection, forecasts, cancellation);
+        await outbox.AddAsync(
+            connection,
+            [.. forecasts.Chunk(100).Select(Announce), .. repriced.Select(AnnouncePrice)],
+            cancellation);
     }
 
     // Those whose expected price is new, or whose elasticity is another one by more than chance.
@@ -234,6 +304,20 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         public override void SetValue(IDbDataParameter parameter, IReadOnlyList<MethodBacktest>? value) =>
             parameter.Value = JsonSerializer.Serialize(value, JsonSerializerOptions.Web);
     }
+}
+
+/// <summary>The newest run, as the job needs to know it.</summary>
+internal sealed record LastRun
+{
+    public required long RunId { get; init; }
+
+    /// <summary>Its last whole day; null until it has ended.</summary>
+    public DateOnly? Origin { get; init; }
+
+    public DateTimeOffset? FinishedAt { get; init; }
+
+    /// <summary>Whether sales or the method of any product changed since it was forecast.</summary>
+    public required bool HasStale { get; init; }
 }
 
 /// <summary>One pass over all products.</summary>

@@ -10,8 +10,14 @@ internal sealed record ProductForecast
     /// <summary>Last day of sales that the forecast knows; the first point is the day after it.</summary>
     public required DateOnly Origin { get; init; }
 
-    /// <summary>The method that won the back-test.</summary>
+    /// <summary>Units of the day after it that the forecast counts with; null if they have not changed it.</summary>
+    public int? UnitsToday { get; init; }
+
+    /// <summary>The method that was fixed, or else won the back-test.</summary>
     public required string Method { get; init; }
+
+    /// <summary>The method that a planner has fixed; null if back-tests choose.</summary>
+    public string? FixedMethod { get; init; }
 
     /// <summary>Expected units of each day.</summary>
     public required double[] Point { get; init; }

@@ -1,3 +1,4 @@
+using Dapper;
 using Ecom.Contracts.Orders;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Messaging;
@@ -16,16 +17,18 @@ internal sealed class SalesStore
     private const string UsualShare = "0.8";
     private const string FewOrders = "5";
     private const string MostNamed = "10";
+    private const string OfWholeDays = "filter (where day <= @Origin)";
 
     private const int MostOrders = 256;
 
     // Sales of a page of products by day, with what was set aside. Without "offset 0" the planner may read the lines
     // of all products for each page, and with a join in place of the arrays a page's lines once for each product.
-    private const string DailySales = $"""
+    // Only whole days tell what is usual.
+    private static string DailySales(string which) => $"""
         with chosen as (
             select distinct product_id from order_lines
             left join products using (product_id)
-            where product_id > @after and day between @SoldSince and @To and {StockStore.OnSale}
+            where {which} and day between @SoldSince and @To and {StockStore.OnSale}
               and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
             order by product_id
             limit @count
@@ -39,8 +42,10 @@ internal sealed class SalesStore
             where not exists (select from cancelled_orders c where c.order_id = line.order_id)
         ), usual as (
             select product_id, {Bulk} * case
-                when count(*) >= {FewOrders} then percentile_disc({UsualShare}) within group (order by units)
-                when count(*) > 1 then greatest(@UsualUnits, percentile_disc(0.5) within group (order by units))
+                when count(*) {OfWholeDays} >= {FewOrders}
+                    then percentile_disc({UsualShare}) within group (order by units) {OfWholeDays}
+                when count(*) {OfWholeDays} > 1
+                    then greatest(@UsualUnits, percentile_disc(0.5) within group (order by units) {OfWholeDays})
                 else @UsualUnits end as most,
                 array_agg(day) as line_days, array_agg(units) as line_units, array_agg(order_id) as line_orders
             from lines
@@ -73,7 +78,7 @@ internal sealed class SalesStore
         order by product_id
         """;
 
-    // Stock follows at once, by these lines alone: a job puts right what comes late.
+    // Stock follows at once, by these lines alone: a job puts right what comes late. An import waits for a run.
     private const string AddLines = """
         with added as (
             insert into order_lines (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost,
@@ -87,6 +92,8 @@ internal sealed class SalesStore
             order by order_id, product_id
             on conflict (order_id, product_id) do nothing
             returning order_id, product_id, placed_at, units, imported_at
+        ), stale as (
+            insert into stale_forecasts (product_id) select distinct product_id from added where imported_at is null
         ), sold as (
             select product_id, sum(units) as units
             from added join products using (product_id)
@@ -121,17 +128,22 @@ internal sealed class SalesStore
     public Task AddAsync(OrderPlaced order, CancellationToken cancellation) => _groups.WriteAsync(order, cancellation);
 
     /// <summary>Notes that an order is void, whether its lines are here already or come later.</summary>
-    public async Task CancelAsync(string orderId, CancellationToken cancellation)
+    /// <param name="orderId">The order.</param>
+    /// <param name="imported">Whether the cancellation is part of an imported history, which waits for a run.</param>
+    /// <param name="cancellation">Stops it.</param>
+    public async Task CancelAsync(string orderId, bool imported, CancellationToken cancellation)
     {
         // Imported lines never lowered the stock.
         const string Its =
             "product_id in (select product_id from order_lines where order_id = @orderId and imported_at is null)";
         var sql = $"""
             insert into cancelled_orders (order_id) values (@orderId) on conflict do nothing;
+            insert into stale_forecasts (product_id)
+            select product_id from order_lines where order_id = @orderId and not @imported;
             {StockStore.FollowSales(Its)}
             """;
 
-        await _database.ExecuteAsync(sql, new { orderId, zone = _shop.TimeZone.Id }, cancellation);
+        await _database.ExecuteAsync(sql, new { orderId, imported, zone = _shop.TimeZone.Id }, cancellation);
     }
 
     /// <summary>Puts sales on the day that they have in the shop's time zone, should that have been changed.</summary>
@@ -191,11 +203,11 @@ internal sealed class SalesStore
         return rows.ToDictionary(row => row.Day, row => row.Lines);
     }
 
-    /// <summary>Units that four in five order lines of the shop have at most; 0 without any.</summary>
+    /// <summary>Units that four in five order lines of the shop have at most; 1 without any.</summary>
     public async Task<int> ReadUsualUnitsAsync(DateOnly from, DateOnly to, CancellationToken cancellation)
     {
         const string Sql = $"""
-            select coalesce(percentile_disc({UsualShare}) within group (order by units), 0)
+            select coalesce(percentile_disc({UsualShare}) within group (order by units), 1)
             from order_lines where day between @from and @to
             """;
 
@@ -203,32 +215,28 @@ internal sealed class SalesStore
     }
 
     /// <summary>
-    /// Daily sales, up to a day, of the products after a cursor, by product id, that are on sale and sold since a day.
-    /// Unusually large orders are set aside.
+    /// Daily sales of the products after a cursor, by product id, that are on sale and sold lately. Unusually large
+    /// orders are set aside.
     /// </summary>
     public async Task<IReadOnlyList<ProductSales>> ReadAsync(
-        string after,
-        DateOnly soldSince,
-        DateOnly from,
-        DateOnly to,
-        int usualUnits,
-        int count,
-        CancellationToken cancellation)
-    {
-        return await _database.QueryAsync<ProductSales>(
-            DailySales,
-            new
-            {
-                after,
-                count,
-                UsualUnits = usualUnits,
-                now = _clock.GetUtcNow(),
-                zone = _shop.TimeZone.Id,
-                SoldSince = soldSince,
-                From = from,
-                To = to,
-            },
+        string after, SalesWindow window, int count, CancellationToken cancellation) =>
+        await _database.QueryAsync<ProductSales>(
+            DailySales("product_id > @after"), With(window, new { after, count }), cancellation);
+
+    /// <summary>The same of some products.</summary>
+    public async Task<IReadOnlyList<ProductSales>> ReadAsync(
+        string[] productIds, SalesWindow window, CancellationToken cancellation) =>
+        await _database.QueryAsync<ProductSales>(
+            DailySales("product_id = any(@productIds)"),
+            With(window, new { productIds, count = productIds.Length }),
             cancellation);
+
+    private DynamicParameters With(SalesWindow window, object which)
+    {
+        var parameters = new DynamicParameters(window);
+        parameters.AddDynamicParams(which);
+        parameters.AddDynamicParams(new { now = _clock.GetUtcNow(), zone = _shop.TimeZone.Id });
+        return parameters;
     }
 
     private async Task AddTogetherAsync(IReadOnlyList<OrderPlaced> orders, CancellationToken cancellation)
@@ -252,3 +260,11 @@ internal sealed class SalesStore
             cancellation);
     }
 }
+
+/// <summary>Which sales are read.</summary>
+/// <param name="From">First day.</param>
+/// <param name="SoldSince">Products that have sold nothing since this day are left out.</param>
+/// <param name="Origin">Last whole day.</param>
+/// <param name="To">Last day: that one, or the next, which is not over.</param>
+/// <param name="UsualUnits">Units that four in five order lines of the shop have at most.</param>
+internal sealed record SalesWindow(DateOnly From, DateOnly SoldSince, DateOnly Origin, DateOnly To, int UsualUnits);

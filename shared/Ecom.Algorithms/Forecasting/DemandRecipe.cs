@@ -32,33 +32,32 @@ public sealed class DemandRecipe(int horizon, int origins)
     /// <summary>The mean that all else is compared with.</summary>
     public static RecentMean Mean { get; } = new(Week, 56, 112, 182) { OneUnusualIn = 8 };
 
-    /// <summary>What is tried on a product; the first wins ties and series too short for a back-test.</summary>
-    /// <param name="learnt">What was learnt from all products; null without.</param>
-    public static IReadOnlyList<IForecaster> MethodsWith(IForecaster? learnt) =>
-    [
-        .. learnt is null ? [] : new[] { learnt },
-        Mean,
-        new RecentMean(Week, 28),
-        new RecentMean(Week, 56),
-        new SeasonalNaive(Week),
-        new Theta(Week),
-    ];
-
     /// <summary>Forecasts, and says what stock that needs.</summary>
-    /// <param name="series">Units of each day, oldest first.</param>
+    /// <param name="product">Its whole days.</param>
     /// <param name="learnt">What was learnt from all products; null without.</param>
     /// <param name="policy">How it is replenished, within the horizon.</param>
     /// <param name="factors">What promotions and events do to the demand of each coming day; null: nothing.</param>
+    /// <param name="method">One of <see cref="DemandMethods.Names"/>; back-tests choose if it is null, or a learnt one
+    /// that is not given.</param>
+    /// <param name="today">What the first coming day has sold so far; null if nothing.</param>
     public DemandPlan Plan(
-        double[] series, IForecaster? learnt, StockPolicyOptions policy, double[]? factors = null)
+        DemandHistory product,
+        IForecaster? learnt,
+        StockPolicyOptions policy,
+        double[]? factors = null,
+        string? method = null,
+        SalesSoFar? today = null)
     {
-        ArgumentNullException.ThrowIfNull(series);
+        ArgumentNullException.ThrowIfNull(product);
         ArgumentNullException.ThrowIfNull(policy);
-        var usual = MethodSelection.Choose(
-            MethodsWith(learnt),
-            series,
-            new BacktestOptions { Horizon = horizon, Season = Week, Origins = origins },
-            Lead);
+        var series = product.Units;
+        var usual = Choose(product, learnt, method);
+        var raised = today?.Raise(usual.Forecast.Point, product, factors?[0] ?? 1);
+        if (raised is not null)
+        {
+            usual = usual with { Forecast = PredictionIntervals.Around(raised, usual.Winner, series) };
+        }
+
         var selected = factors is null ? usual : usual with { Forecast = usual.Forecast.Times(factors) };
 
         // An event that brings more demand brings as much more uncertainty.
@@ -72,11 +71,27 @@ public sealed class DemandRecipe(int horizon, int origins)
         return new DemandPlan(
             selected,
             StockFor(usual, Total(policy.ProtectionPeriods), selected, policy, series),
-            OfTotal((expected, Math.Max(deviation, ChanceIn(expected, series.Length)))));
+            OfTotal((expected, Math.Max(deviation, ChanceIn(expected, series.Length)))))
+        {
+            IsRaised = raised is not null,
+        };
     }
 
     /// <summary>Last days of a series that its back-test forecasts.</summary>
     public int JudgedDays => horizon + origins - 1;
+
+    private SelectedForecast Choose(DemandHistory product, IForecaster? learnt, string? name)
+    {
+        var all = new DemandMethods(horizon, JudgedDays);
+        var methods = all.For(product, learnt);
+        if (name is not null && methods.All(one => one.Name != name) && all.Named(name, product.Units) is { } wanted)
+        {
+            methods = [.. methods, wanted];
+        }
+
+        var options = new BacktestOptions { Horizon = horizon, Season = Week, Origins = origins };
+        return MethodSelection.Choose(methods, product.Units, options, Lead, name);
+    }
 
     // Demand is counted in pieces and comes in bursts, so that a normal error says too little of the worst weeks.
     private static StockPolicy StockFor(
@@ -131,12 +146,3 @@ public sealed class DemandRecipe(int horizon, int origins)
 
     private static double DeviationOfOneDay(ReadOnlySpan<double> series) => TensorPrimitives.StdDev(series);
 }
-
-/// <summary>What a product is expected to sell, and when to order how much.</summary>
-/// <param name="Selected">The forecast, with the back-tests of all methods.</param>
-/// <param name="Stock">Levels at which to order, and up to which.</param>
-/// <param name="FourWeeks">Demand of the next four weeks together, or of the horizon if that is shorter.</param>
-public sealed record DemandPlan(SelectedForecast Selected, StockPolicy Stock, TotalForecast FourWeeks);
-
-/// <summary>Expected demand of some days together, with the ends of its 80 % and 95 % intervals.</summary>
-public sealed record TotalForecast(double Expected, double Low80, double High80, double Low95, double High95);

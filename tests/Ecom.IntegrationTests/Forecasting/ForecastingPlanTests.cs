@@ -152,7 +152,7 @@ public sealed partial class ForecastingPlanTests(Backends backends)
             PartitionKey = "p1",
         };
         await AssertCheapAsync<SalesStore>(store => store.AddAsync(order, default));
-        await AssertCheapAsync<SalesStore>(store => store.CancelAsync("new", default));
+        await AssertCheapAsync<SalesStore>(store => store.CancelAsync("new", imported: false, default));
         await AssertCheapAsync<StockStore>(store => store.UpsertAsync(soldOut, default));
     }
 
@@ -161,8 +161,10 @@ public sealed partial class ForecastingPlanTests(Backends backends)
     {
         await AssertCheapAsync<ForecastStore>(store => store.ReadRunsAsync(1, default));
         await AssertCheapAsync<ForecastStore>(store => store.RequestRunAsync(default));
-        await AssertCheapAsync<SalesStore>(
-            store => store.ReadAsync("p1", _today.AddDays(-180), _today.AddDays(-730), _today, 1, Page, default));
+        await AssertCheapAsync<ForecastStore>(store => store.FindLastRunAsync(default));
+        var window = new SalesWindow(_today.AddDays(-730), _today.AddDays(-180), _today.AddDays(-1), _today, 1);
+        await AssertCheapAsync<SalesStore>(store => store.ReadAsync("p1", window, Page, default));
+        await AssertCheapAsync<SalesStore>(store => store.ReadAsync(["p1", "p2"], window, default));
         await AssertCheapAsync<StockStore>(store => store.ReadStockOutsAsync(["p1"], default));
     }
 }

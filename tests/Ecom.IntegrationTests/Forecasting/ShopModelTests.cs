@@ -19,7 +19,7 @@ public sealed class ShopModelTests(Backends backends) : IClassFixture<Backends>
         var forecast = await shop.ForecastAsync("p-99", f => f.HistoryDays == 420);
 
         Backtest[] all = [forecast.Backtest, .. forecast.OtherBacktests];
-        Assert.Equal(6, all.Length);
+        Assert.Equal(7, all.Length);
         Assert.True(RmseOf("boosted-mean") < RmseOf("mean"));
 
         double? RmseOf(string method) => all.Single(one => one.Method == method).Rmse;

@@ -38,7 +38,7 @@ internal sealed record DemandOutcome(
         }
 
         // The others see sales as they were, as a spreadsheet does; one more shows what knowing prices is worth.
-        var others = DemandRecipe.MethodsWith(null)
+        var others = DemandMethods.Simple
             .ToDictionary(method => method.Name, method => method.Forecast(product.Units, future.Length).Sum());
         others["mean-56 at list price"] = _plain.Forecast(shop.AtListPrice(product).Units, future.Length).Sum();
         var (selected, stock, total) = shop.Plan(product, _policy);

@@ -49,7 +49,7 @@ internal sealed class ShopAtOrigin
     public DemandPlan Plan(SeenDemand product, StockPolicyOptions policy)
     {
         var usual = AtListPrice(product);
-        return _recipe.Plan(usual.Units, _model.For(usual), policy, FactorsOf(product, product.Planned));
+        return _recipe.Plan(usual, _model.For(usual), policy, FactorsOf(product, product.Planned));
     }
 
     private double[]? FactorsOf(SeenDemand product, double[] prices) =>

@@ -1,0 +1,53 @@
+namespace Ecom.Forecasting.Demand;
+
+/// <summary>What a run knew of the whole shop: enough to forecast any single product again.</summary>
+/// <param name="RunId">The run.</param>
+/// <param name="Origin">Last whole day.</param>
+/// <param name="Shop">The shop's days.</param>
+/// <param name="Known">What was learnt from all products.</param>
+internal sealed record LearntShop(long RunId, DateOnly Origin, ShopDays Shop, ShopKnowledge Known);
+
+/// <summary>Keeps what this replica learnt last, and lets one caller at a time learn.</summary>
+internal sealed class LatestLearning(DemandReader demand, ShopModel shopModel) : IDisposable
+{
+    private readonly SemaphoreSlim _turn = new(1);
+    private volatile LearntShop? _latest;
+
+    /// <summary>Reads the shop as it is now, and learns from it if it has changed.</summary>
+    public Task<LearntShop> LearnAsync(long runId, DateOnly origin, CancellationToken cancellation) =>
+        LearnAsync(runId, origin, always: true, cancellation);
+
+    /// <summary>
+    /// What was learnt for a run, or for a later one. A replica that did not make that run, or has started since,
+    /// learns it once.
+    /// </summary>
+    public async Task<LearntShop> OfRunAsync(long runId, DateOnly origin, CancellationToken cancellation) =>
+        Find(runId, origin) ?? await LearnAsync(runId, origin, always: false, cancellation);
+
+    public void Dispose() => _turn.Dispose();
+
+    private LearntShop? Find(long runId, DateOnly origin) =>
+        _latest is { } latest && (latest.RunId > runId || (latest.RunId, latest.Origin) == (runId, origin))
+            ? latest
+            : null;
+
+    private async Task<LearntShop> LearnAsync(long runId, DateOnly origin, bool always, CancellationToken cancellation)
+    {
+        await _turn.WaitAsync(cancellation);
+        try
+        {
+            if (!always && Find(runId, origin) is { } meanwhile)
+            {
+                return meanwhile;
+            }
+
+            var sold = await demand.ReadShopAsync(origin, cancellation);
+            var known = await shopModel.LearnAsync(origin, sold, cancellation);
+            return _latest = new LearntShop(runId, origin, sold, known);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+}

@@ -1,0 +1,140 @@
+using System.Security.Claims;
+using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Demand;
+using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Keys;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Endpoints;
+
+/// <summary>Comparing all methods on one product, and fixing one for it.</summary>
+internal static class MethodEndpoints
+{
+    private static readonly string _names = string.Join(", ", DemandMethods.Names);
+
+    public static void MapMethods(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/products/{productId}/methods", GetMethods)
+            .WithName(nameof(GetMethods))
+            .WithSummary("Back-test, forecast with intervals and stock levels of a product by every method, the least "
+                + "error (rmse) first. Changes nothing.")
+            .WithDescription("automatic is what back-tests choose. A small lead in a back-test is mostly chance. In "
+                + "their back-tests, slow methods are fitted once or once a week. It takes about a second; a replica "
+                + "that did not make the last run first learns the shop, as a run does.")
+            .RequireScope(Scopes.Read);
+        app.MapPut("/v1/products/{productId}/method", PutMethod)
+            .WithName(nameof(PutMethod))
+            .WithSummary("Fixes the method of a product. Its forecast and proposal follow within seconds.")
+            .WithDescription($"method is one of {_names}. The first three are learnt from the whole shop, and at most "
+                + "one applies to a product at a time; while the fixed one does not, back-tests choose and the "
+                + "forecast has a warning. arima and combined add tenths of a second per product to each run.")
+            .RequireScope(Scopes.Ops);
+        app.MapDelete("/v1/products/{productId}/method", DeleteMethod)
+            .WithName(nameof(DeleteMethod))
+            .WithSummary("Lets back-tests choose the method of a product again.")
+            .RequireScope(Scopes.Ops);
+    }
+
+    private static async Task<Results<Ok<MethodsAnswer>, ProblemHttpResult>> GetMethods(
+        string productId,
+        ForecastStore forecasts,
+        FixedMethodStore methods,
+        MethodComparison comparison,
+        CancellationToken cancellation)
+    {
+        if (await forecasts.FindAsync(productId, cancellation) is not { } stored
+            || await comparison.CompareAsync(stored, cancellation) is not var (automatic, all))
+        {
+            return ForecastEndpoints.NoForecast();
+        }
+
+        return TypedResults.Ok(new MethodsAnswer(
+            productId,
+            all[0].Origin,
+            automatic,
+            (await methods.ReadAsync([productId], cancellation)).GetValueOrDefault(productId),
+            [.. all.Select(ForecastAnswer.From).Select(MethodForecast.From).OrderBy(one => one.Backtest.Rmse)]));
+    }
+
+    private static async Task<Results<Ok<FixedMethod>, ValidationProblem>> PutMethod(
+        string productId,
+        MethodRequest told,
+        FixedMethodStore methods,
+        SalesStore sales,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        if (told.Method is not { } name || !DemandMethods.Names.Contains(name))
+        {
+            return Refused.Because("method", $"One of {_names}.");
+        }
+
+        if (await ProblemOfAsync(productId, sales, cancellation) is { } problem)
+        {
+            return problem;
+        }
+
+        var method = new FixedMethod
+        {
+            ProductId = productId,
+            Method = name,
+            UpdatedAt = clock.GetUtcNow(),
+            UpdatedBy = user.Identity?.Name ?? "unknown",
+        };
+        await methods.SaveAsync(method, cancellation);
+        return TypedResults.Ok(method);
+    }
+
+    private static async Task<Results<NoContent, ValidationProblem>> DeleteMethod(
+        string productId, FixedMethodStore methods, SalesStore sales, CancellationToken cancellation)
+    {
+        if (await ProblemOfAsync(productId, sales, cancellation) is { } problem)
+        {
+            return problem;
+        }
+
+        await methods.DeleteAsync(productId, cancellation);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<ValidationProblem?> ProblemOfAsync(
+        string productId, SalesStore sales, CancellationToken cancellation) =>
+        (await sales.FindUnknownAsync([productId], cancellation)).Count > 0
+            ? Refused.Because("productId", "Neither the catalogue nor any order knows this product.")
+            : null;
+}
+
+/// <param name="Method">Name of the method.</param>
+internal sealed record MethodRequest(string? Method = null);
+
+/// <summary>All methods on one product.</summary>
+/// <param name="ProductId">The product.</param>
+/// <param name="Origin">Last whole day of sales that the forecasts know.</param>
+/// <param name="Automatic">The method that back-tests choose.</param>
+/// <param name="Fixed">What a planner wants instead; null if nothing.</param>
+/// <param name="Methods">The least error first.</param>
+internal sealed record MethodsAnswer(
+    string ProductId, DateOnly Origin, string Automatic, FixedMethod? Fixed, IReadOnlyList<MethodForecast> Methods);
+
+/// <summary>What a product's forecast would be by one method.</summary>
+internal sealed record MethodForecast(
+    string Method,
+    MethodBacktest Backtest,
+    double Next28Days,
+    TotalIntervals? Next28DaysIntervals,
+    double SafetyStock,
+    double ReorderPoint,
+    double OrderUpTo,
+    IReadOnlyList<ForecastDay> Days)
+{
+    public static MethodForecast From(ForecastAnswer forecast) => new(
+        forecast.Method,
+        forecast.Backtest,
+        forecast.Next28Days,
+        forecast.Next28DaysIntervals,
+        forecast.SafetyStock,
+        forecast.ReorderPoint,
+        forecast.OrderUpTo,
+        forecast.Days);
+}

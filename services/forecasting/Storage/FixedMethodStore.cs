@@ -1,0 +1,58 @@
+using Ecom.ServiceDefaults.Storage;
+using Npgsql;
+
+namespace Ecom.Forecasting.Storage;
+
+/// <summary>Methods that planners have fixed: table <c>fixed_methods</c>. A change makes the forecast stale.</summary>
+internal sealed class FixedMethodStore(NpgsqlDataSource database)
+{
+    /// <summary>Those of some products, by id.</summary>
+    public async Task<IReadOnlyDictionary<string, FixedMethod>> ReadAsync(
+        string[] productIds, CancellationToken cancellation)
+    {
+        var rows = await database.QueryAsync<FixedMethod>(
+            "select * from fixed_methods where product_id = any(@productIds)", new { productIds }, cancellation);
+        return rows.ToDictionary(row => row.ProductId, StringComparer.Ordinal);
+    }
+
+    /// <summary>Saves a method, in place of the one that its product had.</summary>
+    public Task SaveAsync(FixedMethod method, CancellationToken cancellation)
+    {
+        const string Sql = """
+            with saved as (
+                insert into fixed_methods (product_id, method, updated_at, updated_by)
+                values (@ProductId, @Method, @UpdatedAt, @UpdatedBy)
+                on conflict (product_id) do update
+                set method = excluded.method, updated_at = excluded.updated_at, updated_by = excluded.updated_by
+                returning product_id
+            )
+            insert into stale_forecasts (product_id) select product_id from saved
+            """;
+
+        return database.ExecuteAsync(Sql, method, cancellation);
+    }
+
+    /// <summary>Leaves the choice to back-tests again.</summary>
+    public Task DeleteAsync(string productId, CancellationToken cancellation)
+    {
+        const string Sql = """
+            with deleted as (delete from fixed_methods where product_id = @productId returning product_id)
+            insert into stale_forecasts (product_id) select product_id from deleted
+            """;
+
+        return database.ExecuteAsync(Sql, new { productId }, cancellation);
+    }
+}
+
+/// <summary>The method that a planner wants for a product.</summary>
+internal sealed record FixedMethod
+{
+    public required string ProductId { get; init; }
+
+    public required string Method { get; init; }
+
+    public required DateTimeOffset UpdatedAt { get; init; }
+
+    /// <summary>Client of the key that fixed it.</summary>
+    public required string UpdatedBy { get; init; }
+}

@@ -1,0 +1,142 @@
+using Ecom.Client;
+using Ecom.Forecasting.Demand;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
+
+namespace Ecom.IntegrationTests.Forecasting;
+
+/// <summary>Sales move forecasts between runs. Tea sold one order of four on each of 56 days.</summary>
+public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+{
+    private const string Kept = "forecast_records join forecast_weeks using (origin, product_id)";
+
+    private RunningForecasting _shop = null!;
+    private long _runs;
+
+    public async Task InitializeAsync()
+    {
+        _shop = await StartAsync(backends, null, ("Forecasting:RefreshInterval", "30.00:00:00"));
+        await _shop.SellAsync("tea", days: 56, unitsOn: _ => 4);
+        await _shop.ForecastAllAsync();
+        _runs = await _shop.CountAsync("forecast_runs");
+    }
+
+    public async Task DisposeAsync() => await _shop.DisposeAsync();
+
+    [Fact]
+    public async Task A_late_order_and_its_cancellation_move_forecast_and_proposal_without_learning()
+    {
+        await _shop.StockAsync("tea", 3);
+        var learnt = await LearntAsync();
+
+        await _shop.PublishAsync(Order("late", "tea", 28, LastDay.AddDays(-1)));
+        await _shop.PublishAsync(Order("later", "tea", 28, LastDay.AddDays(-8)));
+
+        // The larger of two equal weeks counts as the other: 5 per day.
+        var raised = await ExpectAsync("tea", 140);
+        await _shop.ReadProposalsAsync(list => list.Single().Quantity == (int)Math.Ceiling(raised.OrderUpTo - 3));
+        await AssertUndisturbedAsync();
+
+        await _shop.PublishAsync(Cancellation("late"));
+        await _shop.PublishAsync(Cancellation("later"));
+        await ExpectAsync("tea", 112);
+        Assert.Same(learnt, await LearntAsync());
+    }
+
+    [Fact]
+    public async Task A_rush_today_counts_in_updates_and_runs_but_not_in_what_is_judged()
+    {
+        // 4 are expected and 8 more may be chance; the other 57 are one day's among 57.
+        for (var order = 0; order < 23; order++)
+        {
+            await _shop.PublishAsync(Order($"today-{order}", "tea", 3, _shop.Clock.Now));
+        }
+
+        Assert.Equal(69, (await ExpectAsync("tea", 140)).UnitsToday);
+        await AssertUndisturbedAsync();
+
+        await _shop.ForecastAllAsync();
+        _runs++;
+        Assert.Equal(1, await _shop.CountAsync("forecasts where units_today = 69 and round(next28_days) = 140"));
+        await AssertUndisturbedAsync();
+    }
+
+    [Fact]
+    public async Task A_first_sale_gets_a_forecast_that_runs_keep_and_a_cancellation_takes_away()
+    {
+        await _shop.PublishAsync(Order("first", "mug", 2, _shop.Clock.Now));
+
+        var first = await ExpectAsync("mug", 56);
+        Assert.Equal((DateOnly.FromDateTime(LastDay.Date), 2), (first.Origin, first.UnitsToday));
+        await _shop.ForecastAllAsync();
+        _runs++;
+        Assert.Equal(1, await _shop.CountAsync("forecasts where product_id = 'mug' and history_days = 0"));
+
+        await _shop.PublishAsync(Cancellation("first"));
+        await Eventually.BeTrueAsync(async () => await _shop.CountAsync("forecasts") == 1);
+        await AssertUndisturbedAsync();
+    }
+
+    [Fact]
+    public async Task An_import_waits_for_a_run()
+    {
+        await _shop.PublishAsync(Order("imported", "pot", 28, LastDay) with { Backfill = true });
+        await _shop.PublishAsync(Cancellation("tea-3") with { Backfill = true });
+        await Eventually.BeTrueAsync(async () =>
+            await _shop.CountAsync("order_lines, cancelled_orders where product_id = 'pot'") == 1);
+
+        await _shop.PublishAsync(Order("live", "mug", 1, LastDay));
+
+        await ExpectAsync("mug", 28);
+        Assert.Equal(0, await _shop.CountAsync("forecasts where product_id = 'pot'"));
+        Assert.Equal(112, (await ExpectAsync("tea", null)).Next28Days, 1e-6);
+    }
+
+    [Fact]
+    public async Task Replicas_that_did_not_make_the_run_update_all_the_same()
+    {
+        await using var second = await _shop.StartReplicaAsync();
+        await _shop.RestartAsync("Forecasting:ReviewDays", "1");
+
+        await _shop.PublishAsync(Order("new", "mug", 1, LastDay));
+
+        await ExpectAsync("mug", 28);
+        Assert.Equal(0, await _shop.CountAsync("stale_forecasts"));
+        await AssertUndisturbedAsync();
+    }
+
+    [Fact]
+    public async Task The_first_sale_of_a_new_day_starts_its_run()
+    {
+        await _shop.PassAsync(1);
+
+        await _shop.PublishAsync(Order("morning", "mug", 1, _shop.Clock.Now));
+
+        var origin = DateOnly.FromDateTime(LastDay.Date).AddDays(1);
+        Assert.Equal(origin, (await ExpectAsync("mug", 28)).Origin);
+        Assert.Equal(origin, (await ExpectAsync("tea", null)).Origin);
+    }
+
+    // No further run, and the one forecast that is kept is that of the last.
+    private async Task AssertUndisturbedAsync()
+    {
+        Assert.Equal(_runs, await _shop.CountAsync("forecast_runs"));
+        Assert.Equal(1, await _shop.CountAsync(Kept));
+        Assert.Equal(1, await _shop.CountAsync(
+            $"{Kept} where round(forecast_records.expected) = 112 and forecast_weeks.expected[1] = 28"));
+    }
+
+    private async Task<ProductForecast> ExpectAsync(string product, int? units)
+    {
+        await Eventually.BeTrueAsync(
+            async () => await _shop.CountAsync($"forecasts where product_id = '{product}'"
+                + (units is null ? "" : $" and abs(next28_days - {units}) < 1e-6")) == 1);
+        return await new PlanningClient(_shop.Service.CreateClient("read")).GetForecastAsync(product);
+    }
+
+    private Task<LearntShop> LearntAsync() =>
+        _shop.Service.Services.GetRequiredService<LatestLearning>().OfRunAsync(0, default, default);
+}

@@ -1,0 +1,106 @@
+using CsCheck;
+using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Inventory;
+
+namespace Ecom.UnitTests.Algorithms.Forecasting;
+
+/// <summary>Which methods a product gets, and what a day that is not over does to its forecast.</summary>
+public sealed class DemandMethodsTests
+{
+    private static readonly DemandRecipe _recipe = new(28, 56);
+    private static readonly StockPolicyOptions _policy = new() { LeadTime = 7, CoverPeriods = 14 };
+    private static readonly double[] _week = [4, 6, 5, 7, 12, 20, 2];
+
+    [Theory]
+    [InlineData(1, 1_000, 200, "theta")]
+    [InlineData(1, 100, 200, "theta,ets")]
+    [InlineData(1, 100, 100, "theta")]
+    [InlineData(3, 10, 200, "sba,tsb,slow-demand")]
+    [InlineData(3, 10, 40, "theta")]
+    public void The_kind_of_demand_decides_what_is_tried(int daysApart, int shopLines, int days, string suited)
+    {
+        var product = Product(days, day => day % daysApart == 0 ? _week[day % 7] : 0, shopLines);
+
+        Assert.Equal(
+            $"mean,mean-28,mean-56,seasonal-naive,{suited}",
+            string.Join(',', _recipe.Plan(product, null, _policy).Selected.Backtests.Select(one => one.Method)));
+    }
+
+    [Fact]
+    public void A_best_seller_that_grows_is_forecast_by_smoothing()
+    {
+        var plan = _recipe.Plan(Product(200, day => _week[day % 7] + day), null, _policy);
+
+        Assert.Equal("ets", plan.Selected.Winner.Method);
+        Assert.Equal(Enumerable.Range(200, 28).Sum(day => _week[day % 7] + day), plan.FourWeeks.Expected, 30.0);
+    }
+
+    [Fact]
+    public void A_fixed_method_forecasts_as_it_does_alone()
+    {
+        var product = Product(100, day => day % 3 == 0 ? _week[day % 7] : 0);
+        IForecaster[] methods =
+        [
+            new AutomaticSmoothing(7), new OptimisedTheta(7), new AutomaticArima(7), new SeveralSeasons(7),
+            new CombinedMethods(7), new Theta(7),
+            .. Enum.GetValues<IntermittentMethod>().Select(method => new IntermittentDemand(method)),
+        ];
+
+        Assert.All(methods, method => Assert.Equal(
+            method.Forecast(product.Units, 28),
+            _recipe.Plan(product, null, _policy, method: method.Name).Selected.Forecast.Point));
+    }
+
+    [Theory]
+    [InlineData("ets")]
+    [InlineData("arima")]
+    [InlineData("mstl")]
+    [InlineData("combined")]
+    public void A_method_that_is_fitted_seldom_keeps_weekdays_and_knows_nothing_after_an_origin(string name)
+    {
+        double[] FirstErrors(double later) => _recipe
+            .Plan(Product(150, day => day < 95 ? _week[day % 7] : later * day), null, _policy, method: name)
+            .Selected.Winner.Errors[0];
+
+        // The first origin is day 67, and its four weeks end with day 94.
+        Assert.Equal(FirstErrors(0), FirstErrors(9));
+        Assert.All(FirstErrors(9), error => Assert.Equal(0, error, 0.5));
+    }
+
+    [Fact]
+    public void Every_name_gives_a_plan_on_any_series() =>
+        ForecasterConformanceTests.Demand.Where(units => units.Length > 0).Sample(
+            units => Assert.All(DemandMethods.Names.Skip(3), name =>
+            {
+                var plan = _recipe.Plan(Product(units.Length, day => units[day]), null, _policy, method: name);
+                Assert.Equal(name, plan.Selected.Winner.Method);
+                Assert.True(double.IsFinite(plan.Stock.OrderUpTo + plan.FourWeeks.High95), name);
+            }),
+            iter: 15,
+            threads: 1);
+
+    // One order of 4 per day: 8 more are within chance, and an order counts with at most 12.
+    [Theory]
+    [InlineData(1, 1, 1, 0)]
+    [InlineData(12, 3, 1, 0)]
+    [InlineData(39, 1, 1, 0)]
+    [InlineData(69, 17, 1, 1)]
+    [InlineData(69, 17, 6, 0)]
+    [InlineData(138, 34, 2, 1)]
+    public void Today_counts_only_beyond_chance_and_what_was_planned(int units, int orders, int factor, int rise)
+    {
+        double[] factors = [factor, .. Enumerable.Repeat(1.0, 27)];
+
+        var plan = _recipe.Plan(Product(90, _ => 4), null, _policy, factors, today: new SalesSoFar(units, orders));
+
+        Assert.Equal(4 + rise, plan.Selected.Forecast.Point[1], 1e-9);
+        Assert.Equal(rise > 0, plan.IsRaised);
+    }
+
+    private static DemandHistory Product(int days, Func<int, double> unitsOn, int shopLines = 10)
+    {
+        double[] units = [.. Enumerable.Range(0, days).Select(unitsOn)];
+        return new DemandHistory(
+            units, [.. units.Select(sold => sold > 0 ? 1.0 : 0)], [.. units.Select(_ => (double)shopLines)]);
+    }
+}
