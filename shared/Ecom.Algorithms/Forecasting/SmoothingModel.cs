@@ -89,7 +89,9 @@ internal sealed class SmoothingModel
     }
 
     /// <summary>Takes the next values, or tells that this form cannot go on.</summary>
-    public bool Observe(ReadOnlySpan<double> values) => Follow(values, _weights, ref _state);
+    /// <remarks>Nor can one that failed to follow the fitted series: it would be judged by the new values alone.
+    /// </remarks>
+    public bool Observe(ReadOnlySpan<double> values) => _state.Count > 0 && Follow(values, _weights, ref _state);
 
     /// <summary>Continues the series.</summary>
     /// <param name="weight">Of this form among others.</param>

@@ -36,6 +36,18 @@ public sealed class DemandMethodsTests
     }
 
     [Fact]
+    public void A_form_of_smoothing_that_could_not_be_fitted_does_not_win_by_the_later_days()
+    {
+        var dice = new Random(1);
+        double[] back = [.. Enumerable.Range(0, 730).Select(day => dice.Next(3, 12) * (day % 7 == 6 ? 2.0 : 1))];
+
+        var plan = _recipe.Plan(Product(730, day => back[^(day + 1)]), null, _policy, method: "ets");
+
+        // Seven per day, and twice as many on one weekday.
+        Assert.Equal(224, plan.FourWeeks.Expected, 12.0);
+    }
+
+    [Fact]
     public void A_fixed_method_forecasts_as_it_does_alone()
     {
         var product = Product(100, day => day % 3 == 0 ? _week[day % 7] : 0);
