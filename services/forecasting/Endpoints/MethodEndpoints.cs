@@ -27,7 +27,7 @@ internal static class MethodEndpoints
             .WithSummary("Fixes the method of a product. Its forecast and proposal follow within seconds.")
             .WithDescription($"method is one of {_names}. The first three are learnt from the whole shop, and at most "
                 + "one applies to a product at a time; while the fixed one does not, back-tests choose and the "
-                + "forecast has a warning. arima and combined add tenths of a second per product to each run.")
+                + "forecast has a warning. arima, mstl and combined add tenths of a second per product to each run.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/products/{productId}/method", DeleteMethod)
             .WithName(nameof(DeleteMethod))

@@ -83,14 +83,12 @@ public sealed class DemandRecipe(int horizon, int origins)
     private SelectedForecast Choose(DemandHistory product, IForecaster? learnt, string? name)
     {
         var all = new DemandMethods(horizon, JudgedDays);
-        var methods = all.For(product, learnt);
-        if (name is not null && methods.All(one => one.Name != name) && all.Named(name, product.Units) is { } wanted)
-        {
-            methods = [.. methods, wanted];
-        }
-
-        var options = new BacktestOptions { Horizon = horizon, Season = Week, Origins = origins };
-        return MethodSelection.Choose(methods, product.Units, options, Lead, name);
+        var wanted = name is null ? null : name == learnt?.Name ? learnt : all.Named(name, product.Units);
+        return MethodSelection.Choose(
+            wanted is null ? all.For(product, learnt) : [wanted],
+            product.Units,
+            new BacktestOptions { Horizon = horizon, Season = Week, Origins = origins },
+            Lead);
     }
 
     // Demand is counted in pieces and comes in bursts, so that a normal error says too little of the worst weeks.

@@ -19,14 +19,9 @@ public static class MethodSelection
     /// <param name="series">Oldest first, finite; any length.</param>
     /// <param name="options">Origins and horizon; the forecast has the same horizon.</param>
     /// <param name="lead">Share by which another method must be better than the first; less may be chance.</param>
-    /// <param name="wanted">Name of the method that wins whatever its back-test says, if it is among them.</param>
     /// <exception cref="ArgumentException">No methods, or a value that is not finite.</exception>
     public static SelectedForecast Choose(
-        IReadOnlyList<IForecaster> methods,
-        ReadOnlySpan<double> series,
-        BacktestOptions options,
-        double lead = 0,
-        string? wanted = null)
+        IReadOnlyList<IForecaster> methods, ReadOnlySpan<double> series, BacktestOptions options, double lead = 0)
     {
         ArgumentNullException.ThrowIfNull(methods);
         ArgumentNullException.ThrowIfNull(options);
@@ -51,7 +46,6 @@ public static class MethodSelection
 
         var best = Enumerable.Range(0, backtests.Length).MinBy(method => backtests[method].Rmse ?? 0);
         best = backtests[best].Rmse < (1 - lead) * backtests[0].Rmse ? best : 0;
-        best = Array.FindIndex(backtests, one => one.Method == wanted) is >= 0 and var found ? found : best;
         var point = methods[best].Forecast(series, options.Horizon);
         return new SelectedForecast(
             PredictionIntervals.Around(point, backtests[best], series), backtests[best], backtests);
