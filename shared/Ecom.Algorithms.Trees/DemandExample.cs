@@ -38,9 +38,9 @@ internal readonly record struct DemandExample(int Age, double Unit, double Ratio
     }
 
     /// <summary>The examples of a product, the newest first.</summary>
-    public static IEnumerable<DemandExample> Of(DemandHistory product, ShopOrderSize sizes)
+    public static IEnumerable<DemandExample> Of(DemandHistory product, ShopOrderSize sizes, OfferColumns offers)
     {
-        var rows = new DemandRow(product, sizes);
+        var rows = new DemandRow(product, sizes, offers);
         foreach (var (age, days, sold) in OriginsOf(product))
         {
             var row = new float[DemandRow.Width];

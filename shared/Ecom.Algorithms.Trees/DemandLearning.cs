@@ -9,7 +9,9 @@ namespace Ecom.Algorithms.Trees;
 /// 2022): one product's past is too short to tell how a good week goes on.</para>
 /// <para>An example is a product at an origin, a week apart; its label is what the next four weeks brought, against
 /// what <see cref="ShopShare"/> expected. The trees minimise squares, so an example counts less the farther it was from
-/// that: a bulk order would otherwise set what is expected of all like it. Cost: 100 trees, twice.</para>
+/// that: a bulk order would otherwise set what is expected of all like it.</para>
+/// <para>Price, promotions, holidays and category (<see cref="OfferColumns"/>) tell much in one shop and only add noise
+/// in another, so trees with and without them compete on days that neither has seen. Cost: 300 trees.</para>
 /// </remarks>
 public sealed class DemandLearning
 {
@@ -17,6 +19,9 @@ public sealed class DemandLearning
 
     // More examples take longer and add little: a larger shop is learnt from a sample of its products.
     private const int MostProducts = 4_000;
+
+    // Share by which trees must be better with offers than without; less may be chance.
+    private const double Lead = 0.02;
 
     private static readonly GradientBoostingOptions _options = new()
     {
@@ -36,6 +41,7 @@ public sealed class DemandLearning
     private readonly Random _dice = new(1);
     private readonly NewProducts _newProducts = new();
     private readonly OrderSizes _sizes = new();
+    private readonly OfferColumns _offers = new();
     private int _seen;
 
     /// <summary>Takes in one product, up to the last day that is known.</summary>
@@ -44,6 +50,12 @@ public sealed class DemandLearning
         ArgumentNullException.ThrowIfNull(product);
         ArgumentOutOfRangeException.ThrowIfNotEqual(product.Shop.Length, product.Units.Length, nameof(product));
         ArgumentOutOfRangeException.ThrowIfNotEqual(product.Orders.Length, product.Units.Length, nameof(product));
+        if (product.Offers.Length > 0)
+        {
+            ArgumentOutOfRangeException.ThrowIfNotEqual(product.Offers.Length, product.Units.Length, nameof(product));
+        }
+
+        _offers.Add(product);
         _newProducts.Add(product.Kind, product.Units);
         _sizes.Add(product);
         if (product.Units.Length < DemandExample.ShortestSeries)
@@ -74,7 +86,8 @@ public sealed class DemandLearning
 
         if (TreesFor(sizes, judgedDays, cancellation) is var (all, before))
         {
-            return new DemandModel(_newProducts, product => new BoostedMean(product, sizes, all, before));
+            return new DemandModel(
+                _newProducts, product => new BoostedMean(product, new DemandRow(product, sizes, _offers), all, before));
         }
 
         // Tastes change within weeks in one shop, and hardly in a year in another.
@@ -85,7 +98,7 @@ public sealed class DemandLearning
     private (TreeEnsemble All, TreeEnsemble Before)? TreesFor(
         ShopOrderSize sizes, int judgedDays, CancellationToken cancellation)
     {
-        DemandExample[] all = [.. _sample.SelectMany(product => DemandExample.Of(product, sizes))];
+        DemandExample[] all = [.. _sample.SelectMany(product => DemandExample.Of(product, sizes, _offers))];
         DemandExample[] known = [.. all.Where(example => example.Age >= judgedDays)];
         DemandExample[] unknown = [.. all.Where(example => example.Age < judgedDays)];
         if (known.Length < FewestExamples || unknown.Length == 0)
@@ -96,15 +109,21 @@ public sealed class DemandLearning
         double ErrorOf(Func<float[], double> expected) =>
             unknown.Sum(example => example.Unit * Math.Abs(example.Ratio - expected(example.Row)));
 
-        var before = Fit(known, cancellation);
-        var error = ErrorOf(row => Math.Max(0, before.Margin(row)));
+        (TreeEnsemble Trees, double Error) Try(int width)
+        {
+            var trees = Fit(known, width, cancellation);
+            return (trees, ErrorOf(row => Math.Max(0, trees.Margin(row.AsSpan(0, width)))));
+        }
+
+        var (plain, offered) = (Try(DemandRow.OfSales), Try(DemandRow.Width));
+        var (before, error) = offered.Error < (1 - Lead) * plain.Error ? offered : plain;
         var isBetter = error < ErrorOf(_ => 1);
         foreach (var mean in DemandRow.PlainMeans)
         {
             isBetter &= error < ErrorOf(row => row[mean]);
         }
 
-        return isBetter ? (Fit(all, cancellation), before) : null;
+        return isBetter ? (Fit(all, before.Features, cancellation), before) : null;
     }
 
     private static double ErrorOf(DemandHistory product, ShopOrderSize sizes, FadingMemory memory)
@@ -113,17 +132,17 @@ public sealed class DemandLearning
         return DemandExample.OriginsOf(product).Sum(origin => Math.Abs(origin.Sold - share.Level(origin.Days)));
     }
 
-    private static TreeEnsemble Fit(DemandExample[] examples, CancellationToken cancellation)
+    private static TreeEnsemble Fit(DemandExample[] examples, int width, CancellationToken cancellation)
     {
-        var rows = new float[examples.Length * DemandRow.Width];
+        var rows = new float[examples.Length * width];
         foreach (var (at, example) in examples.Index())
         {
-            example.Row.CopyTo(rows, at * DemandRow.Width);
+            Array.Copy(example.Row, 0, rows, at * width, width);
         }
 
         return GradientBoosting.Fit(
             rows,
-            DemandRow.Width,
+            width,
             [.. examples.Select(example => (float)example.Ratio)],
             _options,
             [.. examples.Select(example => (float)example.Weight)],

@@ -4,12 +4,16 @@ using Ecom.Algorithms.Forecasting;
 namespace Ecom.Algorithms.Trees;
 
 /// <summary>
-/// What <see cref="DemandModel"/> looks at: the past of a product, in units of what <see cref="ShopShare"/> expects.
+/// What <see cref="DemandModel"/> looks at: the past of a product, in units of what <see cref="ShopShare"/> expects,
+/// its age, and its <see cref="OfferColumns"/>.
 /// </summary>
-internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes)
+internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, OfferColumns offers)
 {
     /// <summary>Values of a row.</summary>
-    public const int Width = 27;
+    public const int Width = OfSales + OfferColumns.Width;
+
+    /// <summary>The first of them, which come of sales alone.</summary>
+    public const int OfSales = 27;
 
     private const int Week = 7;
     private const int Month = 28;
@@ -39,7 +43,7 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes)
     public static ReadOnlySpan<int> PlainMeans => [0, 1];
 
     /// <summary>Writes the row of one origin.</summary>
-    /// <param name="row">As long as <see cref="Width"/>.</param>
+    /// <param name="row">As long as <see cref="Width"/>, or as <see cref="OfSales"/>.</param>
     /// <param name="days">Days of the history that are known; at least one.</param>
     /// <returns>The unit: what is expected, or little if that is less; 0, and no row, if nothing sold lately.</returns>
     public double Fill(Span<float> row, int days)
@@ -72,6 +76,11 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes)
         rest[9] = Growth(shop, Month, 4 * Month);
         rest[10] = Growth(shop, Week, Month);
         FillOrders(rest[11..], days, level / unit);
+        if (row.Length > OfSales)
+        {
+            offers.Fill(row[OfSales..], product, days);
+        }
+
         return unit;
     }
 

@@ -3,6 +3,7 @@ using Ecom.Algorithms.Numerics;
 using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
+using Ecom.Simulator;
 using Spectre.Console;
 
 namespace Ecom.Lab.Commands;
@@ -21,6 +22,10 @@ internal static class ForecastCommand
 
     private static readonly Option<int> _origins = Number(
         "--origins", 8, "Days to forecast a shop from, two weeks apart, the latest ones.");
+
+    private static readonly Option<int> _scale = Number(
+        "--scale", 1, "So many times the demo's products and customers, over a year if above 1: only a larger "
+        + "shop teaches trees.", most: 10);
 
     private static readonly Option<FileInfo?> _train = File(
         "--train", "Instead of a shop: series, a header and lines 'unique_id,t,y'.");
@@ -64,7 +69,7 @@ internal static class ForecastCommand
         var command = new Command("forecast", "Forecasts the past as the service does, and compares it with sales.")
         {
             _sales, _until, _origins, _train, _test, _info, _series, _horizon, _season, _methods, _threads, _seed,
-            _json,
+            _scale, _json,
         };
         command.SetAction((parsed, cancellation) => Task.Run(() => Run(parsed, cancellation), cancellation));
         return command;
@@ -86,12 +91,17 @@ internal static class ForecastCommand
             throw new SetupException("--methods needs --train or --series: a shop is forecast as the service does.");
         }
 
+        if (parsed.GetValue(_scale) > 1 && (held is not null || parsed.GetValue(_sales) is not null))
+        {
+            throw new SetupException("--scale is for the simulated shop, not for a file.");
+        }
+
         var result = held is var (name, all)
             ? SlowEvaluation.Suits(all)
                 ? new SlowEvaluation(name, all).Run(methods)
                 : new SeriesEvaluation(name, all, lanes, cancellation).Run(methods)
             : new DemandEvaluation(
-                Shop(parsed.GetValue(_sales), parsed.GetValue(_until), parsed.GetValue(_seed)),
+                Shop(parsed),
                 parsed.GetValue(_origins),
                 lanes,
                 cancellation).Run();
@@ -115,14 +125,18 @@ internal static class ForecastCommand
             _ => throw new SetupException("Give either --train and --test, with or without --info, or --series."),
         };
 
-    private static ShopDemand Shop(FileInfo? sales, DateOnly? until, int seed)
+    private static ShopDemand Shop(ParseResult parsed)
     {
+        var (sales, until, scale) = (parsed.GetValue(_sales), parsed.GetValue(_until), parsed.GetValue(_scale));
         var stage = sales is null ? "inventing a shop" : $"reading {sales.Name}";
         AnsiConsole.MarkupLineInterpolated($"[grey]{stage}[/]");
         if (sales is null)
         {
+            var demo = new ShopOptions { Seed = parsed.GetValue(_seed) };
+            var options = scale == 1 ? demo
+                : demo with { Products = scale * demo.Products, Customers = scale * demo.Customers, Days = 365 };
             return ShopDemand.OfSimulation(
-                seed, until?.AddDays(1) ?? DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime));
+                options, until?.AddDays(1) ?? DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime));
         }
 
         var shop = ShopDemand.OfRetail(sales);
@@ -131,14 +145,14 @@ internal static class ForecastCommand
 
     private static Option<FileInfo?> File(string name, string description) => new(name) { Description = description };
 
-    private static Option<int> Number(string name, int value, string description)
+    private static Option<int> Number(string name, int value, string description, int most = 10_000)
     {
         var option = new Option<int>(name) { Description = description, DefaultValueFactory = _ => value };
         option.Validators.Add(result =>
         {
-            if (result.GetValueOrDefault<int>() is < 1 or > 10_000)
+            if (result.GetValueOrDefault<int>() is var given && (given < 1 || given > most))
             {
-                result.AddError($"{name} must be 1 to 10,000.");
+                result.AddError($"{name} must be 1 to {most:N0}.");
             }
         });
         return option;

@@ -3,6 +3,7 @@ using Ecom.Algorithms.Numerics;
 using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
+using Ecom.Simulator;
 
 namespace Ecom.Lab.Commands;
 
@@ -69,7 +70,8 @@ internal static class QuarterCommand
         if (sales is null)
         {
             return ShopDemand.OfSimulation(
-                seed, until?.AddDays(1) ?? DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime));
+                new ShopOptions { Seed = seed },
+                until?.AddDays(1) ?? DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime));
         }
 
         var shop = ShopDemand.OfRetailShelves(sales);

@@ -23,7 +23,7 @@ internal sealed class EventCalendar(IReadOnlyList<SalesEvent> events)
     /// <summary>
     /// What concerns a category on a day: that the shop is closed, else the event that began last; null if nothing.
     /// </summary>
-    public SalesEvent? On(DateOnly day, string? category) => _days[day]
+    public SalesEvent? On(DateOnly day, string? category) => !_days.Contains(day) ? null : _days[day]
         .Where(one => CategoryPath.Covers(one.Category, category))
         .MaxBy(one => (one.Kind == SalesEvent.Closed, one.FirstDay));
 

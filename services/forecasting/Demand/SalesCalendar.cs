@@ -18,12 +18,14 @@ internal sealed class SalesCalendar(
     public int Fingerprint => promotions.Aggregate(0, (hash, one) => HashCode.Combine(
         hash, one.Category, string.Join('\n', one.Products ?? []), one.FirstDay, one.LastDay, one.Discount));
 
-    /// <summary>Price of a product on a day, over its list price of today.</summary>
-    public double RatioOn(DateOnly day, ProductPrices product) =>
-        ListRatioOn(day, product) * PromotionOn(day, product);
-
-    /// <summary>Whether a product was cheaper than its list price, and so advertised.</summary>
-    public bool WasPromotedOn(DateOnly day, ProductPrices product) => PromotionOn(day, product) < 1;
+    /// <summary>What a product cost on days of the past.</summary>
+    public PastPrice[] PricesOn(DateOnly[] days, ProductPrices product)
+    {
+        // Few of a shop's promotions concern one product: they are looked for once, not on each day.
+        var own = new SalesCalendar(
+            [.. promotions.Where(one => one.Covers(product.ProductId, product.Category))], seen);
+        return Array.ConvertAll(days, day => new PastPrice(ListRatioOn(day, product), own.PromotionOn(day, product)));
+    }
 
     /// <summary>Planned price of a product on a coming day, over its list price of today.</summary>
     public double PlannedRatioOn(DateOnly day, ProductPrices product) =>
@@ -45,4 +47,16 @@ internal sealed class SalesCalendar(
         var then = known.LastOrDefault(change => change.Day <= day) ?? known.FirstOrDefault();
         return product.Price > 0 && then?.Price is { } price ? (double)price / product.Price.Value : 1;
     }
+}
+
+/// <summary>What a product cost on one day.</summary>
+/// <param name="List">Its list price over that of today.</param>
+/// <param name="Promotion">Its price over its list price.</param>
+internal readonly record struct PastPrice(double List, double Promotion)
+{
+    /// <summary>Its price over its list price of today.</summary>
+    public double Ratio => List * Promotion;
+
+    /// <summary>Whether it was cheaper than its list price, and so advertised.</summary>
+    public bool IsPromoted => Promotion < 1;
 }

@@ -16,33 +16,39 @@ internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
     public EventEffects Events { get; init; } = EventEffects.None;
 
     /// <summary>What a product would have sold at its list price of today and without events.</summary>
-    public DemandHistory Usual(ProductHistory product, ShopDays shop)
-    {
-        var (listed, days) = (AtListPrice(product, shop.Calendar), product.Series.Days);
-        return listed with
-        {
-            Units = shop.Events.Without(listed.Units, days, product.Prices.Category),
-            Orders = shop.Events.Without(listed.Orders, days, product.Prices.Category),
-            Shop = shop.Events.Without(listed.Shop, days, null),
-        };
-    }
+    public DemandHistory Usual(ProductHistory product, ShopDays shop) =>
+        WithoutEvents(AtListPrice(product, shop), product.Series.Days, shop.Events);
 
-    /// <summary>What a product would have sold at its list price of today.</summary>
-    public DemandHistory AtListPrice(ProductHistory product, SalesCalendar calendar)
+    /// <summary>What a product would have sold at its list price of today, and how it was really offered.</summary>
+    public DemandHistory AtListPrice(ProductHistory product, ShopDays shop)
     {
         var (series, prices) = (product.Series, product.Prices);
+        var past = shop.Calendar.PricesOn(series.Days, prices);
         var sold = new DemandHistory(series.Units, series.Orders, series.Shop)
         {
             Kind = new ProductKind(prices.Category, prices.Price),
+            Offers =
+            [
+                .. series.Days.Zip(past, (day, price) => new OfferDay(
+                    day,
+                    (float)(price.List * prices.Price ?? 0),
+                    (float)(1 - price.Promotion),
+                    shop.Events.On(day, prices.Category) is not null)),
+            ],
         };
         return Prices.For(product.Sales.ProductId, prices.Category) is { } response
-            ? sold.Without(
-            [
-                .. series.Days.Select(
-                    day => response.FactorAt(calendar.RatioOn(day, prices), calendar.WasPromotedOn(day, prices))),
-            ])
+            ? sold.Without(Array.ConvertAll(past, price => response.FactorAt(price.Ratio, price.IsPromoted)))
             : sold;
     }
+
+    /// <summary>The same with days of events as their weekdays are around them.</summary>
+    public static DemandHistory WithoutEvents(DemandHistory listed, DateOnly[] days, EventCalendar events) =>
+        listed with
+        {
+            Units = events.Without(listed.Units, days, listed.Kind.Category),
+            Orders = events.Without(listed.Orders, days, listed.Kind.Category),
+            Shop = events.Without(listed.Shop, days, null),
+        };
 }
 
 /// <summary>
@@ -71,13 +77,13 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
             var responses = new PriceLearning();
             await foreach (var product in ReadAsync(origin, shop, cancellation))
             {
-                var series = product.Series;
+                var past = shop.Calendar.PricesOn(product.Series.Days, product.Prices);
                 responses.Add(
                     product.Sales.ProductId,
                     product.Prices.Category,
-                    series.Units,
-                    [.. series.Days.Select(day => shop.Calendar.RatioOn(day, product.Prices))],
-                    [.. series.Days.Select(day => shop.Calendar.WasPromotedOn(day, product.Prices))]);
+                    product.Series.Units,
+                    Array.ConvertAll(past, price => price.Ratio),
+                    Array.ConvertAll(past, price => price.IsPromoted));
             }
 
             // The second look sees what every product would have sold at its list price.
@@ -86,9 +92,9 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
             var events = new EventLearning(shop.Events);
             await foreach (var product in ReadAsync(origin, shop, cancellation))
             {
-                learning.Add(known.Usual(product, shop));
-                events.Add(
-                    known.AtListPrice(product, shop.Calendar).Units, product.Series.Days, product.Prices.Category);
+                var listed = known.AtListPrice(product, shop);
+                learning.Add(ShopKnowledge.WithoutEvents(listed, product.Series.Days, shop.Events));
+                events.Add(listed.Units, product.Series.Days, product.Prices.Category);
             }
 
             _knowledge = known with

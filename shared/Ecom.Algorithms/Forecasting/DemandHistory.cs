@@ -9,6 +9,9 @@ public sealed record DemandHistory(double[] Units, double[] Orders, double[] Sho
     /// <summary>What the product is like.</summary>
     public ProductKind Kind { get; init; } = ProductKind.Unknown;
 
+    /// <summary>How it was offered on the same days; empty if that is not known.</summary>
+    public OfferDay[] Offers { get; init; } = [];
+
     /// <summary>The same without what prices did to the product's units and orders.</summary>
     /// <param name="factors">What the price of each day multiplied demand by; above 0.</param>
     public DemandHistory Without(double[] factors)
@@ -17,3 +20,10 @@ public sealed record DemandHistory(double[] Units, double[] Orders, double[] Sho
         return this with { Units = Divided(Units), Orders = Divided(Orders) };
     }
 }
+
+/// <summary>How a product was offered on one day.</summary>
+/// <param name="Day">The day; each is later than the one before.</param>
+/// <param name="ListPrice">In the unit of all other prices; 0 if unknown.</param>
+/// <param name="Discount">Share of the list price that a promotion took off; 0 without one.</param>
+/// <param name="IsEvent">Whether it was a holiday or the day of another event.</param>
+public readonly record struct OfferDay(DateOnly Day, float ListPrice, float Discount, bool IsEvent);

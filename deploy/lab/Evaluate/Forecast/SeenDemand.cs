@@ -21,6 +21,9 @@ internal sealed record SeenDemand(
 {
     private const int LongestHistory = 730;
 
+    /// <summary>How it was offered on the same days.</summary>
+    public required OfferDay[] Offers { get; init; }
+
     /// <param name="shop">The shop.</param>
     /// <param name="product">Its place in the shop.</param>
     /// <param name="sales">Units sold on each day of the shop so far; null where there was no stock.</param>
@@ -51,6 +54,13 @@ internal sealed record SeenDemand(
             StockedDays.Of(orders, hadNone).Units,
             [.. days.Select(day => shop.Lines[first + day])],
             [.. days.Select(day => prices?[day] ?? 1)],
-            prices?[sold.Length..] ?? [.. Enumerable.Repeat(1.0, horizon)]);
+            prices?[sold.Length..] ?? [.. Enumerable.Repeat(1.0, horizon)])
+        {
+            Offers = [.. days.Select(day => new OfferDay(
+                shop.FirstDay.AddDays(first + day),
+                shop.ListPrices[product][first + day],
+                (float)(1 - (prices?[day] ?? 1)),
+                IsEvent: false))],
+        };
     }
 }

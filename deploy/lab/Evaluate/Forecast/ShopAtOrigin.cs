@@ -41,6 +41,7 @@ internal sealed class ShopAtOrigin
         var sold = new DemandHistory(product.Units, product.Orders, product.Shop)
         {
             Kind = new ProductKind(product.Category, Price: null),
+            Offers = product.Offers,
         };
         return FactorsOf(product, product.Prices) is { } factors ? sold.Without(factors) : sold;
     }

@@ -16,11 +16,17 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
     private const double UsualShare = 0.8;
     private const int FewOrders = 5;
 
+    // Lines whose median is taken for the list price: single customers pay less or more.
+    private const int PricedLines = 9;
+
     /// <summary>The products' ids, in the order of <see cref="Products"/>.</summary>
     public required IReadOnlyList<string> Ids { get; init; }
 
     /// <summary>Order lines of each product and day, in the order of <see cref="Products"/>.</summary>
     public required IReadOnlyList<double[]> Orders { get; init; }
+
+    /// <summary>List price of each product and day as it was known by then, likewise; 0 if it was not.</summary>
+    public required IReadOnlyList<float[]> ListPrices { get; init; }
 
     /// <summary>What was on sale when, as a planner tells it beforehand; null if that is not known.</summary>
     public PromotionPlan? Promotions { get; init; }
@@ -49,15 +55,16 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
         }));
 
     /// <summary>The sales of the shop that <c>./ecom demo</c> invents for an end.</summary>
-    public static ShopDemand OfSimulation(int seed, DateOnly end)
+    public static ShopDemand OfSimulation(ShopOptions options, DateOnly end)
     {
-        var shop = ShopSimulator.Generate(
-            new ShopOptions { Seed = seed }, new DateTimeOffset(end, TimeOnly.MinValue, TimeSpan.Zero));
+        var shop = ShopSimulator.Generate(options, new DateTimeOffset(end, TimeOnly.MinValue, TimeSpan.Zero));
+        var prices = shop.Products.ToDictionary(product => product.ProductId, product => (float)product.Price);
         return From(
-            $"simulated shop {seed} until {end:yyyy-MM-dd}",
+            $"simulated shop {options.Seed} until {end:yyyy-MM-dd}",
             shop.Events.Where(one => one.Name == "Order Completed").SelectMany(order => order.Parse()
                 .GetProperty("properties").GetProperty("products").EnumerateArray()
-                .Select(line => (Id(line), DateOnly.FromDateTime(order.At.UtcDateTime), Quantity(line)))))
+                .Select(line => new Sale(
+                    Id(line), DateOnly.FromDateTime(order.At.UtcDateTime), Quantity(line), prices[Id(line)]))))
             with
         {
             Promotions = new PromotionPlan(
@@ -74,19 +81,21 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
         {
             Products = [.. Products.Select(series => series[..days])],
             Orders = [.. Orders.Select(series => series[..days])],
+            ListPrices = [.. ListPrices.Select(series => series[..days])],
             Lines = Lines[..days],
         };
     }
 
-    private static IEnumerable<(string Product, DateOnly Day, int Units)> ReadRetail(FileInfo file) =>
+    private static IEnumerable<Sale> ReadRetail(FileInfo file) =>
         OnlineRetailFile.Read(file.FullName).Distinct().Where(line => line.IsSale)
-            .Select(line => (line.StockCode, DateOnly.FromDateTime(line.InvoiceDate), line.Quantity));
+            .Select(line => new Sale(
+                line.StockCode, DateOnly.FromDateTime(line.InvoiceDate), line.Quantity, (float)line.UnitPrice));
 
     private static string Id(JsonElement line) => line.GetProperty("product_id").GetString()!;
 
     private static int Quantity(JsonElement line) => line.GetProperty("quantity").GetInt32();
 
-    private static ShopDemand From(string name, IEnumerable<(string Product, DateOnly Day, int Units)> sales)
+    private static ShopDemand From(string name, IEnumerable<Sale> sales)
     {
         var lines = sales.ToArray();
         if (lines.Length == 0)
@@ -98,7 +107,7 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
         var days = lines.Max(line => line.Day).DayNumber - first.DayNumber + 1;
         var perDay = new double[days];
         var products = new SortedDictionary<string, (double[] Units, double[] Orders)>(StringComparer.Ordinal);
-        foreach (var (product, day, units) in lines)
+        foreach (var (product, day, units, _) in lines)
         {
             if (!products.TryGetValue(product, out var series))
             {
@@ -110,32 +119,27 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
             perDay[day.DayNumber - first.DayNumber]++;
         }
 
+        var byProduct = lines.ToLookup(line => line.Product);
         return new ShopDemand(name, first, [.. products.Values.Select(series => series.Units)], perDay)
         {
             Ids = [.. products.Keys],
             Orders = [.. products.Values.Select(series => series.Orders)],
+            ListPrices = [.. products.Keys.Select(product => ListPricesOf(byProduct[product], first, days))],
         };
     }
-}
 
-/// <summary>Promotions of a shop, a category at a time.</summary>
-/// <param name="Categories">Category of each product.</param>
-/// <param name="All">The promotions.</param>
-internal sealed record PromotionPlan(
-    IReadOnlyDictionary<string, string?> Categories, IReadOnlyList<Promotion> All)
-{
-    /// <summary>Price of a product on each day of a span, over its list price.</summary>
-    public double[] RatiosOf(string product, DateOnly first, int days)
+    private static float[] ListPricesOf(IEnumerable<Sale> product, DateOnly first, int days)
     {
-        var ratios = new double[days];
-        Array.Fill(ratios, 1);
-        foreach (var promotion in All.Where(one => one.Category == Categories.GetValueOrDefault(product)))
+        var (prices, paid) = (new float[days], new List<float>());
+        foreach (var day in product.GroupBy(sale => sale.Day, sale => sale.Price).OrderBy(day => day.Key))
         {
-            var from = Math.Max(0, promotion.From.DayNumber - first.DayNumber);
-            var to = Math.Min(days, promotion.Until.DayNumber - first.DayNumber + 1);
-            ratios.AsSpan(Math.Min(from, days)..Math.Max(Math.Min(from, days), to)).Fill(1 - promotion.Discount);
+            paid.AddRange(day);
+            float[] late = [.. paid.TakeLast(PricedLines).Order()];
+            prices.AsSpan(day.Key.DayNumber - first.DayNumber).Fill(late[late.Length / 2]);
         }
 
-        return ratios;
+        return prices;
     }
+
+    private readonly record struct Sale(string Product, DateOnly Day, int Units, float Price);
 }

@@ -39,6 +39,15 @@ public sealed class ForecastCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_file_cannot_be_scaled()
+    {
+        var refused = await Assert.ThrowsAsync<SetupException>(
+            () => EvaluateAsync("--sales", Write("sales.csv", Header), "--scale", "2"));
+
+        Assert.StartsWith("--scale is for the simulated shop", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_error_of_a_competition_is_that_of_its_definition()
     {
         // Repeating 10, 20 for 12, 22: scaled by the past's own error of 1 a season.

@@ -1,0 +1,25 @@
+using Ecom.Simulator;
+
+namespace Ecom.Lab.Evaluate.Forecast;
+
+/// <summary>Promotions of a shop, a category at a time.</summary>
+/// <param name="Categories">Category of each product.</param>
+/// <param name="All">The promotions.</param>
+internal sealed record PromotionPlan(
+    IReadOnlyDictionary<string, string?> Categories, IReadOnlyList<Promotion> All)
+{
+    /// <summary>Price of a product on each day of a span, over its list price.</summary>
+    public double[] RatiosOf(string product, DateOnly first, int days)
+    {
+        var ratios = new double[days];
+        Array.Fill(ratios, 1);
+        foreach (var promotion in All.Where(one => one.Category == Categories.GetValueOrDefault(product)))
+        {
+            var from = Math.Max(0, promotion.From.DayNumber - first.DayNumber);
+            var to = Math.Min(days, promotion.Until.DayNumber - first.DayNumber + 1);
+            ratios.AsSpan(Math.Min(from, days)..Math.Max(Math.Min(from, days), to)).Fill(1 - promotion.Discount);
+        }
+
+        return ratios;
+    }
+}

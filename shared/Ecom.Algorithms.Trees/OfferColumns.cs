@@ -1,0 +1,84 @@
+using Ecom.Algorithms.Forecasting;
+
+namespace Ecom.Algorithms.Trees;
+
+/// <summary>The part of a <see cref="DemandRow"/> that tells of price, promotions, holidays and category.</summary>
+/// <remarks>
+/// Only days up to the origin count. What a price, promotion or event does on its own days is a factor outside the
+/// model, taken out of the past and put on the forecast; the trees learn what is left, such as the lull after a sale.
+/// Thread-safe once all products are added.
+/// </remarks>
+internal sealed class OfferColumns
+{
+    /// <summary>Values that it writes.</summary>
+    public const int Width = 7;
+
+    private const int Fortnight = 14;
+    private const int Month = 28;
+    private const int LongestLook = 56;
+
+    private static readonly FadingMemory[] _memories = [new(7), new(Month), new(112)];
+
+    private readonly Dictionary<string, CategoryDays> _categories = [];
+    private readonly CategoryDays _shop = new();
+
+    /// <summary>Counts a product for its category and the shop.</summary>
+    public void Add(DemandHistory product)
+    {
+        if (product.Offers.Length == 0)
+        {
+            return;
+        }
+
+        _shop.Add(product);
+        if (product.Kind.Category is { } name)
+        {
+            _categories.TryAdd(name, new CategoryDays());
+            _categories[name].Add(product);
+        }
+    }
+
+    /// <summary>Writes the values of one origin; ordinary ones for what is unknown.</summary>
+    /// <param name="row">As long as <see cref="Width"/>.</param>
+    /// <param name="product">The product.</param>
+    /// <param name="days">Days of the history that are known; at least one.</param>
+    public void Fill(Span<float> row, DemandHistory product, int days)
+    {
+        ReadOnlySpan<float> ordinary = [1, 1, 1, 1, 0, LongestLook, 0];
+        ordinary.CopyTo(row);
+        if (product.Offers.Length == 0)
+        {
+            return;
+        }
+
+        var late = product.Offers.AsSpan(Math.Max(0, days - LongestLook)..days);
+        var today = late[^1];
+        var category = product.Kind.Category is { } name ? _categories.GetValueOrDefault(name, _shop) : _shop;
+        double Share(FadingMemory memory) =>
+            category.OrdersUntil(today.Day, memory) / _shop.OrdersUntil(today.Day, memory);
+
+        var share = Share(_memories[1]);
+        row[0] = Ratio(Share(_memories[0]), share);
+        row[1] = Ratio(share, Share(_memories[2]));
+        row[2] = Ratio(today.ListPrice, category.UsualPriceOn(today.Day));
+        FillRecent(row[3..], late);
+    }
+
+    // The list price against its mean, the discount of four weeks, days since a promotion, and days of events.
+    private static void FillRecent(Span<float> row, ReadOnlySpan<OfferDay> late)
+    {
+        var (prices, priced) = (0.0, 0);
+        foreach (var offer in late)
+        {
+            var ago = late[^1].Day.DayNumber - offer.Day.DayNumber;
+            (prices, priced) = (prices + offer.ListPrice, priced + (offer.ListPrice > 0 ? 1 : 0));
+            row[1] += ago < Month ? offer.Discount / Month : 0;
+            row[2] = offer.Discount > 0 ? Math.Min(ago, LongestLook) : row[2];
+            row[3] += ago < Fortnight && offer.IsEvent ? 1 : 0;
+        }
+
+        row[0] = Ratio(late[^1].ListPrice, prices / priced);
+    }
+
+    private static float Ratio(double value, double usual) => value > 0 && usual > 0 ? (float)(value / usual) : 1;
+}

@@ -1,0 +1,118 @@
+using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Trees;
+
+namespace Ecom.UnitTests.Algorithms.Forecasting;
+
+/// <summary>Shops in which something that a product's own sales don't show yet decides its next weeks.</summary>
+public sealed class OfferLearningTests
+{
+    private const int Products = 400;
+    private const int Days = 200;
+    private const int Horizon = 28;
+    private const int JudgedDays = 14;
+    private const int Cycle = 70;
+
+    private static readonly DateOnly _first = new(2026, 1, 1);
+    private static readonly double[] _shop = [.. Enumerable.Repeat(100.0, Days)];
+
+    [Theory]
+    [InlineData("promotion")]
+    [InlineData("holiday")]
+    [InlineData("price")]
+    [InlineData("category")]
+    public void The_trees_learn_what_follows(string cause)
+    {
+        var shop = ShopOf(cause);
+
+        double Error(Func<DemandHistory, DemandHistory> seen)
+        {
+            var model = Learn(shop.Select(one => seen(one.Sold)));
+            return shop.Sum(
+                one => Math.Abs(one.Expected - model.For(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
+        }
+
+        var share = Error(sold => sold) / Error(sold => sold with { Offers = [] });
+        Assert.True(share < 0.85, $"{share:0.00} of the error without offers");
+    }
+
+    [Fact]
+    public void A_forecast_of_the_past_knows_no_later_offers_and_no_later_sales_of_the_category()
+    {
+        DemandHistory[] shop = [.. ShopOf("category").Select(one => one.Sold)];
+        const int Known = Days - 7;
+        DemandHistory[] otherwise =
+        [
+            .. shop.Select((one, product) => product % 3 > 0 ? one : one with
+            {
+                Orders = [.. one.Orders[..Known], .. one.Orders[Known..].Select(orders => 9 * orders)],
+                Units = [.. one.Units[..Known], .. one.Units[Known..].Select(units => 9 * units)],
+                Offers = [.. one.Offers.Select((day, at) => at < Known ? day : new OfferDay(day.Day, 3, 0.5f, true))],
+            }),
+        ];
+        var (model, other) = (Learn(shop), Learn(otherwise));
+
+        Assert.All(Enumerable.Range(0, 20), product => Assert.Equal(
+            model.For(shop[product])!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon),
+            other.For(otherwise[product])!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon)));
+        Assert.Equal("boosted-mean", other.For(otherwise[1])!.Name);
+    }
+
+    [Fact]
+    public void Offers_that_tell_nothing_change_no_forecast()
+    {
+        DemandHistory[] plain = [.. ShopOf("promotion").Select(one => one.Sold with { Offers = [] })];
+        DemandHistory[] mixedUp =
+            [.. plain.Select((one, at) => one with { Offers = ProductOf("price", Products + at).Sold.Offers })];
+
+        var (without, with) = (Learn(plain).For(plain[0])!, Learn(mixedUp).For(mixedUp[0])!);
+
+        Assert.Equal("boosted-mean", with.Name);
+        Assert.Equal(without.Forecast(plain[0].Units, Horizon), with.Forecast(plain[0].Units, Horizon));
+    }
+
+    [Fact]
+    public void Offers_of_other_days_than_the_sales_are_refused() => Assert.Throws<ArgumentOutOfRangeException>(
+        () => new DemandLearning().Add(new DemandHistory([1, 1], [1, 1], [1, 1]) { Offers = [default] }));
+
+    private static DemandModel Learn(IEnumerable<DemandHistory> products)
+    {
+        var learning = new DemandLearning();
+        foreach (var product in products)
+        {
+            learning.Add(product);
+        }
+
+        return learning.Fit(JudgedDays);
+    }
+
+    private static (DemandHistory Sold, double Expected)[] ShopOf(string cause) =>
+        [.. Enumerable.Range(0, Products).Select(product => ProductOf(cause, product))];
+
+    // At random times comes a week of the cause, whose own effect is taken out; then sales halve for four weeks.
+    // Categories rise and fall instead, and their products sell too little to show it.
+    private static (DemandHistory Sold, double Expected) ProductOf(string cause, int product)
+    {
+        var random = new Random(product);
+        var (rates, offers, since) = (new double[Days + Horizon], new OfferDay[Days], Cycle);
+        for (var day = 0; day < rates.Length; day++)
+        {
+            since = since >= 35 && day < Days && random.Next(35) == 0 ? 0 : since + 1;
+            rates[day] = cause == "category"
+                ? 0.3 * Math.Exp(Math.Sin((day / 40.0) + (product % 8 * Math.PI / 4)))
+                : since is >= 7 and < 35 ? 1 : 2;
+            if (day < Days)
+            {
+                offers[day] = new OfferDay(
+                    _first.AddDays(day),
+                    cause == "price" && since < 7 ? 8 : 10,
+                    cause == "promotion" && since < 7 ? 0.2f : 0,
+                    cause == "holiday" && since < 7);
+            }
+        }
+
+        double[] units =
+            [.. rates[..Days].Select(rate => Enumerable.Range(0, 4).Count(_ => 4 * random.NextDouble() < rate))];
+        var kind = new ProductKind(cause == "category" ? $"shelf {product % 8}" : null, 10);
+        return (new DemandHistory(units, units, _shop) { Kind = kind, Offers = offers }, rates[Days..].Sum());
+    }
+}
