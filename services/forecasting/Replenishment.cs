@@ -12,6 +12,7 @@ internal static class Replenishment
         services.AddSingleton<StockStore>();
         services.AddSingleton<SupplyStore>();
         services.AddSingleton<SupplierStore>();
+        services.AddSingleton<SupplierTotals>();
         services.AddSingleton<ReorderStore>();
         services.AddSingleton<OrderQuantities>();
         services.AddSingleton<PurchaseOrderStore>();
@@ -26,6 +27,7 @@ internal static class Replenishment
         app.MapPurchaseOrders();
         app.MapSupply();
         app.MapSuppliers();
+        app.MapSupplierTotals();
         app.MapStock();
         app.MapStockHealth();
     }

@@ -26,7 +26,7 @@ internal static class PlanCommand
     private static readonly Option<bool> _json = new("--json") { Description = "Prints JSON." };
 
     public static Command Create() =>
-        new("plan", "Sends planners' sheets to forecasting: promotions, events, prices, supply.")
+        new("plan", "Sends planners' sheets to forecasting: promotions, events, prices, supply, suppliers.")
         {
             Of("promotions", "discount, firstDay, lastDay, an id or name, and a category or products",
                 """
@@ -45,10 +45,16 @@ internal static class PlanCommand
                 85123A;2027-03-01;12,99
                 """),
             Of("supply", "productId; optionally supplier, leadTimeDays, leadTimeDeviation, coverDays, serviceLevel, "
-                + "minimumQuantity, packSize and unitCost",
+                + "minimumQuantity, packSize, unitCost and orderCost",
                 """
                 productId;supplier;leadTimeDays;packSize;unitCost
                 85123A;Lamps Ltd;12;6;4,80
+                """),
+            Of("suppliers", "supplier; optionally name, leadTimeDays, leadTimeDeviation, minimumQuantity, packSize "
+                + "and orderCost, what each order of one product costs apart from its goods",
+                """
+                supplier;leadTimeDays;orderCost
+                Lamps Ltd;12;7,50
                 """),
             Of("market-prices", "productId, competitor, day, price, and optionally currency and source",
                 """

@@ -23,6 +23,8 @@ internal static class PlanFileEndpoints
             + "write it (12.99). A line replaces the price of the same product and day.");
         Map("supply", PutSupplies, nameof(PutSupplies), "How products are bought, as CSV: productId, and optionally "
             + $"{string.Join(", ", SupplyFile.Others)}. Terms without a column stay as they are.");
+        Map("suppliers", PutSuppliers, nameof(PutSuppliers), "Suppliers as CSV: supplier, and optionally "
+            + $"{string.Join(", ", SupplierFile.Others)}. Terms without a column stay as they are.");
 
         void Map(string what, Delegate handler, string name, string summary) => app.MapPut($"/v1/{what}", handler)
             .WithName(name)
@@ -126,6 +128,22 @@ internal static class PlanFileEndpoints
         var file = await PlanFile.ReadAsync(request, SupplyFile.Needed, SupplyFile.Others, cancellation);
         await new SupplyFile(file, supplies, suppliers, options.Value, shop).SaveAsync(
             user.Identity?.Name ?? "unknown", now, cancellation);
+        return await AnswerAsync(file, forecasts, cancellation);
+    }
+
+    private static async Task<Ok<FileAnswer>> PutSuppliers(
+        HttpRequest request,
+        SupplierStore suppliers,
+        ForecastStore forecasts,
+        IOptions<ForecastingOptions> options,
+        Shop shop,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var file = await PlanFile.ReadAsync(request, SupplierFile.Needed, SupplierFile.Others, cancellation);
+        await new SupplierFile(file, suppliers, options.Value, shop).SaveAsync(
+            user.Identity?.Name ?? "unknown", clock.GetUtcNow(), cancellation);
         return await AnswerAsync(file, forecasts, cancellation);
     }
 

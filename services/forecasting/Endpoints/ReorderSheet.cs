@@ -23,5 +23,7 @@ internal static class ReorderSheet
         ("expectedAt", row => row.ExpectedAt?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)),
         ("received", row => row.ReceivedQuantity),
         ("id", row => row.ProposalId.ToString()),
-        ("reason", row => row.Reason));
+        ("reason", row => row.Reason),
+        ("unitCostMinorUnits", row => row.UnitCost),
+        ("valueMinorUnits", row => row.Value));
 }

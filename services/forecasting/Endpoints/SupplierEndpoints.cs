@@ -24,7 +24,9 @@ internal static class SupplierEndpoints
             .WithSummary("Sets all of a supplier's terms; what is left out follows the settings. They hold for its "
                 + "products, unless these have terms of their own.")
             .WithDescription("Lead time and review must be within the horizon of forecasts; the default cover is "
-                + "shortened to what is left of it.")
+                + "shortened to what is left of it. orderCost is what each order of one product costs, apart from its "
+                + "goods: it sets the days that an order covers, unless the product has coverDays or another policy "
+                + "than order_up_to.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/suppliers/{supplierId}", DeleteSupplier)
             .WithName(nameof(DeleteSupplier))
@@ -48,37 +50,25 @@ internal static class SupplierEndpoints
         TimeProvider clock,
         CancellationToken cancellation)
     {
-        var terms = new SupplyTerms(options.Value);
-        terms.CheckName("supplierId", supplierId);
-        terms.CheckName("name", told.Name);
-        terms.CheckQuantities(told.MinimumQuantity, told.PackSize);
-        terms.CheckReach(told.LeadTimeDays, told.LeadTimeDeviation, coverDays: null);
-        var cover = options.Value.HorizonDays - options.Value.ReviewDays
-            - (told.LeadTimeDays ?? options.Value.LeadTimeDays);
-        if (terms.Problems.Count == 0
-            && await suppliers.FindTooFarAsync(supplierId, cover, cancellation) is { } product)
+        var supplier = new Supplier
         {
-            terms.Check(false, "leadTimeDays", $"Forecasts do not reach over this and the coverDays of {product}.");
+            SupplierId = supplierId,
+            Name = told.Name ?? supplierId,
+            LeadTimeDays = told.LeadTimeDays,
+            LeadTimeDeviation = told.LeadTimeDeviation,
+            MinimumQuantity = told.MinimumQuantity,
+            PackSize = told.PackSize,
+            OrderCost = told.OrderCost,
+            UpdatedAt = clock.GetUtcNow(),
+            UpdatedBy = user.Identity?.Name ?? "unknown",
+        };
+        if (await SupplyRules.ProblemsOfAsync(supplier, suppliers, options.Value, cancellation)
+            is { Count: > 0 } problems)
+        {
+            return TypedResults.ValidationProblem(problems);
         }
 
-        if (terms.Problems.Count > 0)
-        {
-            return TypedResults.ValidationProblem(terms.Problems);
-        }
-
-        await suppliers.SaveAsync(
-            new Supplier
-            {
-                SupplierId = supplierId,
-                Name = told.Name ?? supplierId,
-                LeadTimeDays = told.LeadTimeDays,
-                LeadTimeDeviation = told.LeadTimeDeviation,
-                MinimumQuantity = told.MinimumQuantity,
-                PackSize = told.PackSize,
-                UpdatedAt = clock.GetUtcNow(),
-                UpdatedBy = user.Identity?.Name ?? "unknown",
-            },
-            cancellation);
+        await suppliers.SaveAsync(supplier, cancellation);
         await forecasts.RequestFreshRunAsync(cancellation);
         return TypedResults.Ok((await suppliers.FindAsync(supplierId, cancellation))!);
     }
@@ -124,4 +114,7 @@ internal sealed record SupplierRequest
 
     /// <summary>Units that come together: orders are multiples of it.</summary>
     public int? PackSize { get; init; }
+
+    /// <summary>What an order of one product costs, apart from its goods, minor units of the base currency.</summary>
+    public long? OrderCost { get; init; }
 }

@@ -30,6 +30,26 @@ internal static class SupplyRules
         return terms.Problems;
     }
 
+    /// <summary>The same of a supplier's terms, which must also suit those of its products.</summary>
+    public static async Task<Dictionary<string, string[]>> ProblemsOfAsync(
+        Supplier told, SupplierStore suppliers, ForecastingOptions options, CancellationToken cancellation)
+    {
+        var terms = new SupplyTerms(options);
+        terms.CheckName("supplierId", told.SupplierId);
+        terms.CheckName("name", told.Name == told.SupplierId ? null : told.Name);
+        terms.CheckQuantities(told.MinimumQuantity, told.PackSize);
+        terms.CheckReach(told.LeadTimeDays, told.LeadTimeDeviation, coverDays: null);
+        terms.Check(told.OrderCost is not < 0, "orderCost", "At least 0.");
+        var cover = options.HorizonDays - options.ReviewDays - (told.LeadTimeDays ?? options.LeadTimeDays);
+        if (terms.Problems.Count == 0
+            && await suppliers.FindTooFarAsync(told.SupplierId, cover, cancellation) is { } product)
+        {
+            terms.Check(false, "leadTimeDays", $"Forecasts do not reach over this and the coverDays of {product}.");
+        }
+
+        return terms.Problems;
+    }
+
     private static void CheckPolicy(SupplyTerms terms, ProductSupply told, DateOnly today, ForecastingOptions options)
     {
         terms.Check(

@@ -85,6 +85,9 @@ internal sealed partial class PlanLine(int number, string[] columns, string[] fi
             : throw new WrongFieldException(column, $"'{Text(column)}' is not a price with {digits} decimals.");
     }
 
+    /// <returns>Null if the field is empty.</returns>
+    public long? Money(string column, int digits) => Text(column) is null ? null : NeededMoney(column, digits);
+
     // Of a comma and a point the last one begins the decimals.
     private static double Decimal(string column, string text)
     {

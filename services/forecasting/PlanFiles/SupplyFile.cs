@@ -75,17 +75,14 @@ internal sealed class SupplyFile(
         ServiceLevel = line.Share("serviceLevel"),
         MinimumQuantity = line.Whole("minimumQuantity"),
         PackSize = line.Whole("packSize"),
-        UnitCost = Money(line, "unitCost"),
+        UnitCost = line.Money("unitCost", shop.MinorDigits),
         Policy = line.Text("policy"),
         OrderQuantity = line.Whole("orderQuantity"),
         LastDay = line.Day("lastDay"),
-        ShortageCost = Money(line, "shortageCost"),
-        HoldingCost = Money(line, "holdingCost"),
-        OrderCost = Money(line, "orderCost"),
+        ShortageCost = line.Money("shortageCost", shop.MinorDigits),
+        HoldingCost = line.Money("holdingCost", shop.MinorDigits),
+        OrderCost = line.Money("orderCost", shop.MinorDigits),
         UpdatedAt = at,
         UpdatedBy = by,
     };
-
-    private long? Money(PlanLine line, string column) =>
-        line.Text(column) is null ? null : line.NeededMoney(column, shop.MinorDigits);
 }

@@ -17,6 +17,13 @@ internal sealed record ReorderProposal
 
     public required int Quantity { get; init; }
 
+    /// <summary>What a unit costs, or did when ordered, in minor units of the base currency; null if unknown.</summary>
+    public long? UnitCost { get; init; }
+
+    /// <summary>What the units that are proposed, or were ordered, cost together; null if unknown.</summary>
+    public long? Value =>
+        UnitCost is { } cost ? long.CreateSaturating((Int128)cost * (OrderedQuantity ?? Quantity)) : null;
+
     /// <summary>Units that were missing, before the supplier's minimum and packs.</summary>
     public int? Needed { get; init; }
 

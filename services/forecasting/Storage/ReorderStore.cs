@@ -20,6 +20,8 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
             select reorder_proposals.*, products.name, coalesce(purchase_orders.supplier, supply.supplier) as supplier,
                    nullif(forecasts.units_set_aside, 0) as units_set_aside,
                    purchase_orders.quantity as ordered_quantity, expected_at,
+                   case when order_id is null then coalesce(supply.unit_cost, products.cost)
+                        else purchase_orders.unit_cost end as unit_cost,
                    coalesce(received_quantity, 0) as received_quantity,
                    case when order_id is not null then {PurchaseOrderStore.State} end as order_state
             from reorder_proposals

@@ -47,13 +47,14 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
     {
         const string Sql = """
             insert into suppliers (supplier_id, name, lead_time_days, lead_time_deviation, minimum_quantity, pack_size,
-                updated_at, updated_by)
-            values (@SupplierId, @Name, @LeadTimeDays, @LeadTimeDeviation, @MinimumQuantity, @PackSize, @UpdatedAt,
-                @UpdatedBy)
+                order_cost, updated_at, updated_by)
+            values (@SupplierId, @Name, @LeadTimeDays, @LeadTimeDeviation, @MinimumQuantity, @PackSize, @OrderCost,
+                @UpdatedAt, @UpdatedBy)
             on conflict (supplier_id) do update
             set name = excluded.name, lead_time_days = excluded.lead_time_days,
                 lead_time_deviation = excluded.lead_time_deviation, minimum_quantity = excluded.minimum_quantity,
-                pack_size = excluded.pack_size, updated_at = excluded.updated_at, updated_by = excluded.updated_by
+                pack_size = excluded.pack_size, order_cost = excluded.order_cost,
+                updated_at = excluded.updated_at, updated_by = excluded.updated_by
             """;
 
         await database.ExecuteAsync(Sql, supplier, cancellation);
@@ -118,6 +119,9 @@ internal sealed record Supplier
 
     /// <summary>Units that come together; null is 1.</summary>
     public int? PackSize { get; init; }
+
+    /// <summary>What an order of one product costs, apart from its goods, minor units of the base currency.</summary>
+    public long? OrderCost { get; init; }
 
     /// <summary>Products that are bought from it.</summary>
     public long Products { get; init; }

@@ -7,10 +7,12 @@ namespace Ecom.Forecasting.Storage;
 internal sealed class SupplyStore(NpgsqlDataSource database)
 {
     /// <summary>Query in SQL: the terms of each product of which something was told, its own before its
-    /// supplier's.</summary>
+    /// supplier's. The cost of an order sets the cover, so it is left out where days or a policy do.</summary>
     public const string Terms = """
         select product_id, supplier, policy, order_quantity, last_day, last_day_since, unit_cost, shortage_cost,
-               holding_cost, order_cost, case when policy <> 'order_up_to' then 0 else cover_days end as cover_days,
+               holding_cost, case when policy <> 'order_up_to' then 0 else cover_days end as cover_days,
+               case when policy <> 'order_up_to' or cover_days is not null then null
+                    else coalesce(supply.order_cost, suppliers.order_cost) end as order_cost,
                coalesce(service_level, shortage_cost::float8 / (shortage_cost + holding_cost)) as service_level,
                coalesce(supply.lead_time_days, suppliers.lead_time_days) as lead_time_days,
                coalesce(supply.lead_time_deviation, suppliers.lead_time_deviation) as lead_time_deviation,

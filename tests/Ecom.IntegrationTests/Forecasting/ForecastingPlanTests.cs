@@ -103,6 +103,7 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(null, null, true, 0, Page, default));
         await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(null, "s1", null, 0, Page, default));
         await AssertCheapAsync<SupplierStore>(store => store.ReadAsync(null, 2 * Page, Page, default));
+        await AssertCheapAsync<SupplierTotals>(store => store.ReadAsync(0, Page, default));
     }
 
     [Fact]

@@ -1,0 +1,49 @@
+using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Http;
+using Ecom.ServiceDefaults.Keys;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Endpoints;
+
+/// <summary>What the orders that are due cost, by supplier.</summary>
+internal static class SupplierTotalEndpoints
+{
+    private const int LongestPage = 500;
+
+    public static void MapSupplierTotals(this IEndpointRouteBuilder app) =>
+        app.MapGet("/v1/reorder-proposals/by-supplier", GetReorderProposalsBySupplier)
+            .WithName(nameof(GetReorderProposalsBySupplier))
+            .WithSummary("What the open proposals cost, by supplier, the greatest value first. format=csv gives a "
+                + "file for spreadsheets.")
+            .WithDescription("value is that of the goods, at the product's unitCost, else the catalogue's cost; it "
+                + "leaves out proposalsWithoutCost. orderCosts come on top: the product's orderCost, else the "
+                + "supplier's, once per proposal. Products without a supplier share one row. Without limit, an answer "
+                + "has 50 rows and a file has all.")
+            .RequireScope(Scopes.Read);
+
+    private static async Task<Results<Ok<IReadOnlyList<SupplierTotal>>, FileContentHttpResult, ValidationProblem>>
+        GetReorderProposalsBySupplier(
+        SupplierTotals totals,
+        CancellationToken cancellation,
+        string format = CsvFile.Json,
+        int skip = 0,
+        int? limit = null)
+    {
+        if (ListQuery.ProblemOfPage(format, skip, limit, LongestPage) is { } problem)
+        {
+            return problem;
+        }
+
+        var rows = await totals.ReadAsync(skip, ListQuery.MostRows(format, limit), cancellation);
+        return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Of(
+            "reorder-proposals-by-supplier",
+            rows,
+            ("supplier", row => row.Supplier),
+            ("name", row => row.Name),
+            ("proposals", row => row.Proposals),
+            ("units", row => row.Units),
+            ("valueMinorUnits", row => row.Value),
+            ("proposalsWithoutCost", row => row.ProposalsWithoutCost),
+            ("orderCostsMinorUnits", row => row.OrderCosts));
+    }
+}

@@ -1,0 +1,57 @@
+using Ecom.Forecasting.Endpoints;
+using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults;
+
+namespace Ecom.Forecasting.PlanFiles;
+
+/// <summary>Suppliers and their terms, in a file. What it has no column for stays as it was.</summary>
+internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, ForecastingOptions options, Shop shop)
+{
+    public static string[] Needed { get; } = ["supplier"];
+
+    public static string[] Others { get; } =
+        ["name", "leadTimeDays", "leadTimeDeviation", "minimumQuantity", "packSize", "orderCost"];
+
+    /// <summary>Saves what can be.</summary>
+    /// <param name="by">Client of the key that told it.</param>
+    /// <param name="at">When.</param>
+    /// <param name="cancellation">Stops between two lines.</param>
+    public async Task SaveAsync(string by, DateTimeOffset at, CancellationToken cancellation)
+    {
+        var known = (await suppliers.ReadAsync(null, 0, int.MaxValue, cancellation))
+            .ToDictionary(one => one.SupplierId);
+        foreach (var (line, told) in file.Read(line => Of(line, known, by, at)))
+        {
+            var problems = await SupplyRules.ProblemsOfAsync(told, suppliers, options, cancellation);
+            if (problems.Count == 0)
+            {
+                await suppliers.SaveAsync(told, cancellation);
+            }
+            else
+            {
+                var (field, why) = problems.First();
+                file.Refuse(line, field == "supplierId" ? "supplier" : field, why[0]);
+            }
+        }
+    }
+
+    private Supplier Of(PlanLine line, Dictionary<string, Supplier> known, string by, DateTimeOffset at)
+    {
+        var id = line.NeededText("supplier");
+        var before = known.GetValueOrDefault(id);
+        return new Supplier
+        {
+            SupplierId = id,
+            Name = Entered("name", line.Text, before?.Name) ?? id,
+            LeadTimeDays = Entered("leadTimeDays", line.Whole, before?.LeadTimeDays),
+            LeadTimeDeviation = Entered("leadTimeDeviation", line.Share, before?.LeadTimeDeviation),
+            MinimumQuantity = Entered("minimumQuantity", line.Whole, before?.MinimumQuantity),
+            PackSize = Entered("packSize", line.Whole, before?.PackSize),
+            OrderCost = Entered("orderCost", column => line.Money(column, shop.MinorDigits), before?.OrderCost),
+            UpdatedAt = at,
+            UpdatedBy = by,
+        };
+
+        T Entered<T>(string column, Func<string, T> read, T then) => line.Has(column) ? read(column) : then;
+    }
+}
