@@ -13,6 +13,10 @@ public sealed partial class PlanningClient
         _requests.SendAsync<ShopSupplier>(
             HttpMethod.Put, $"v1/suppliers/{Uri.EscapeDataString(supplierId)}", terms, cancellation);
 
+    /// <summary>What the orders that are due cost, by supplier, the greatest value first, page after page.</summary>
+    public IAsyncEnumerable<DueWithSupplier> GetDueBySupplierAsync(CancellationToken cancellation = default) =>
+        ReadPagesAsync<DueWithSupplier>("v1/reorder-proposals/by-supplier", [], cancellation);
+
     /// <summary>How a product is bought, with what follows from its supplier and the settings filled in.</summary>
     public Task<ProductSupply> GetSupplyAsync(string productId, CancellationToken cancellation = default) =>
         _requests.SendAsync<ProductSupply>(HttpMethod.Get, Path(productId, "supply"), null, cancellation);

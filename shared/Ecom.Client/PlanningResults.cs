@@ -5,7 +5,11 @@ namespace Ecom.Client;
 /// <param name="BestPrice">The best one within the limits.</param>
 /// <param name="Today">The plan as it stands.</param>
 /// <param name="Changed">The plan at the best price.</param>
-public sealed record BestPriceAnswer(long PriceToday, long BestPrice, PlanOutcome Today, PlanOutcome Changed);
+public sealed record BestPriceAnswer(long PriceToday, long BestPrice, PlanOutcome Today, PlanOutcome Changed)
+{
+    /// <summary>The product.</summary>
+    public string? ProductId { get; init; }
+}
 
 /// <summary>A correction by hand, and whether it helped.</summary>
 /// <param name="CorrectionId">The correction.</param>
@@ -24,7 +28,29 @@ public sealed record ForecastCorrection(
     DateOnly LastDay,
     string Reason,
     string MadeBy,
-    bool? HasHelped);
+    bool? HasHelped)
+{
+    /// <summary>When it was made.</summary>
+    public DateTimeOffset MadeAt { get; init; }
+
+    /// <summary>First of its days that were forecast, on which it is judged; null until there are any.</summary>
+    public DateOnly? JudgedFrom { get; init; }
+
+    /// <summary>Last of these days.</summary>
+    public DateOnly? JudgedUntil { get; init; }
+
+    /// <summary>Units sold on the judged days; null until they are over.</summary>
+    public long? JudgedSold { get; init; }
+
+    /// <summary>Units that were forecast for the judged days without it.</summary>
+    public double? Uncorrected { get; init; }
+
+    /// <summary>Units that were forecast for them with it.</summary>
+    public double? Corrected { get; init; }
+
+    /// <summary>Units sold on all its days; null until they are over.</summary>
+    public long? Sold { get; init; }
+}
 
 /// <summary>Forecasts of four weeks compared with what was sold. Shares are fractions.</summary>
 /// <param name="Group">Product, category, method or day of the forecasts; "shop" for all.</param>

@@ -17,6 +17,9 @@ public sealed record SupplierTerms
 
     /// <summary>Orders are multiples of it.</summary>
     public int? PackSize { get; init; }
+
+    /// <summary>What an order of one product costs, apart from its goods, minor units of the base currency.</summary>
+    public long? OrderCost { get; init; }
 }
 
 /// <summary>A supplier; terms that are null follow the platform's settings.</summary>
@@ -31,7 +34,20 @@ public sealed record SupplierTerms
 /// <param name="DeliveryDays">Mean days that its orders took; null before the first one.</param>
 public sealed record ShopSupplier(
     string SupplierId, string Name, int? LeadTimeDays, double? LeadTimeDeviation, int? MinimumQuantity, int? PackSize,
-    long Products, long OpenOrders, double? DeliveryDays);
+    long Products, long OpenOrders, double? DeliveryDays)
+{
+    /// <summary>What an order of one product costs, apart from its goods, minor units of the base currency.</summary>
+    public long? OrderCost { get; init; }
+
+    /// <summary>Standard deviation of the days that its orders took; null before the second one.</summary>
+    public double? DeliveryDeviation { get; init; }
+
+    /// <summary>When its terms were last set.</summary>
+    public DateTimeOffset UpdatedAt { get; init; }
+
+    /// <summary>Client of the key that set them.</summary>
+    public string? UpdatedBy { get; init; }
+}
 
 /// <summary>
 /// How a product is bought; null follows the supplier's terms or the platform's settings. Amounts are minor units of
@@ -81,44 +97,6 @@ public sealed record ProductSupply
     /// <summary>What one unit costs the shop.</summary>
     public long? UnitCost { get; init; }
 }
-
-/// <summary>A purchase order that no proposal led to.</summary>
-/// <param name="ProductId">The product.</param>
-/// <param name="Quantity">Units.</param>
-public sealed record NewSupplierOrder(string ProductId, int Quantity)
-{
-    /// <summary>When they come; null is the end of the lead time.</summary>
-    public DateTimeOffset? ExpectedAt { get; init; }
-
-    /// <summary>From whom; null is the product's supplier.</summary>
-    public string? Supplier { get; init; }
-
-    /// <summary>Minor units of the base currency; null is as the product's supply says.</summary>
-    public long? UnitCost { get; init; }
-}
-
-/// <summary>A purchase order, and what has come of it.</summary>
-/// <param name="OrderId">To report deliveries by.</param>
-/// <param name="ProductId">The product.</param>
-/// <param name="Supplier">From whom; null if unknown.</param>
-/// <param name="State">placed, partly_received, received or cancelled.</param>
-/// <param name="Late">Some of it should have come and has not.</param>
-/// <param name="Quantity">Units ordered.</param>
-/// <param name="ReceivedQuantity">Units that have come.</param>
-/// <param name="UnitCost">Minor units of the base currency; null if unknown.</param>
-/// <param name="PlacedAt">When it was placed.</param>
-/// <param name="ExpectedAt">When it should come.</param>
-public sealed record SupplierOrder(
-    Guid OrderId,
-    string ProductId,
-    string? Supplier,
-    string State,
-    bool Late,
-    int Quantity,
-    int ReceivedQuantity,
-    long? UnitCost,
-    DateTimeOffset PlacedAt,
-    DateTimeOffset ExpectedAt);
 
 /// <summary>The stock of a product compared with its demand.</summary>
 /// <param name="ProductId">The product.</param>

@@ -79,8 +79,9 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
         Assert.Equal([received], await read.GetPurchaseOrdersAsync("partly_received", Supplier).ToListAsync());
         Assert.Empty(await read.GetPurchaseOrdersAsync("received").ToListAsync());
 
+        var supplier = new ShopSupplier(Supplier, Supplier, 4, null, null, 6, 1, 1, null);
         Assert.Equal(
-            [new ShopSupplier(Supplier, Supplier, 4, null, null, 6, 1, 1, null)],
+            [supplier with { UpdatedAt = placed.PlacedAt, UpdatedBy = "client-ops" }],
             await read.GetSuppliersAsync().ToListAsync());
         var health = Assert.Single(await read.GetStockHealthAsync("overstock", Supplier).ToListAsync());
         Assert.Equal(("tea", 5000, 36), (health.ProductId, health.Stock, health.UnderWay));
@@ -100,9 +101,11 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
         Assert.Equal([new PlannedPrice(first, 900)], await read.GetPlannedPricesAsync("tea"));
 
         var made = await ops.CorrectAsync("tea", new NewCorrection(1.5, first, last, "on television"));
+        var kept = Assert.Single(await read.GetCorrectionsAsync("tea").ToListAsync());
         Assert.Equal(
-            [new ForecastCorrection(made.CorrectionId, "tea", 1.5, first, last, "on television", "client-ops", null)],
-            await read.GetCorrectionsAsync("tea").ToListAsync());
+            (made.CorrectionId, "tea", 1.5, first, last, "on television", "client-ops", null),
+            (kept.CorrectionId, kept.ProductId, kept.Factor, kept.FirstDay, kept.LastDay, kept.Reason, kept.MadeBy,
+                kept.HasHelped));
     }
 
     // Drinks sell twice as much in one week of four, when they cost a quarter less.

@@ -1,0 +1,93 @@
+using Ecom.Client;
+using Ecom.Contracts;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Xunit;
+using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
+
+namespace Ecom.IntegrationTests.Forecasting;
+
+/// <summary>What it costs to order from a supplier.</summary>
+public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backends>
+{
+    private const string Assam = "assam";
+
+    [Fact]
+    public async Task A_product_inherits_the_cost_of_an_order_unless_it_has_terms_of_its_own()
+    {
+        await using var shop = await StartAsync(backends);
+        var planning = new PlanningClient(shop.Service.CreateClient("admin"));
+        await SellAsync(shop, "tea");
+        var tea = new ProductSupply { Supplier = Assam, UnitCost = 600 };
+
+        // 15 to place an order and 0.41 a day to keep a unit: five days cost least, which are 15 units on top of 19.
+        Assert.Equal(15, (await planning.SetSupplierAsync(Assam, new SupplierTerms { OrderCost = 15 })).OrderCost);
+        await AssertAsync(tea, orderCost: 15, quantity: 34);
+        Assert.Equal(34, (await planning.AskWhatIfAsync("tea", new PlanChange { LeadTimeDays = 7 })).Changed.Order);
+
+        await AssertAsync(tea with { OrderCost = 60 }, orderCost: 60, quantity: 49);
+        await AssertAsync(tea with { CoverDays = 2 }, orderCost: null, quantity: 25);
+        await AssertAsync(tea with { Policy = "base_stock" }, orderCost: null, quantity: 19);
+
+        var refused = await Assert.ThrowsAsync<EcomRequestException>(
+            () => planning.SetSupplierAsync(Assam, new SupplierTerms { OrderCost = -1 }));
+        Assert.Contains("At least 0", refused.Message, StringComparison.Ordinal);
+
+        async Task AssertAsync(ProductSupply told, long? orderCost, int quantity)
+        {
+            Assert.Equal(orderCost, (await planning.SetSupplyAsync("tea", told)).OrderCost);
+            Assert.Single(await shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == quantity)));
+        }
+    }
+
+    [Fact]
+    public async Task What_is_due_has_a_value_by_proposal_and_by_supplier()
+    {
+        await using var shop = await StartAsync(backends);
+        var http = shop.Service.CreateClient("admin");
+        var planning = new PlanningClient(http);
+        var supply = new ProductSupply { Supplier = Assam, CoverDays = 14 };
+        await planning.SetSupplierAsync(Assam, new SupplierTerms { Name = "Assam Ltd", OrderCost = 500 });
+        await planning.SetSupplyAsync("tea", supply with { UnitCost = 250 });
+        await planning.SetSupplyAsync("chai", supply);
+        await planning.SetSupplyAsync("mate", supply);
+        await SellAsync(shop, "tea", "chai", "mate", "cups");
+        var pound = new Money { Amount = 100, Currency = "GBP", BaseAmount = 100, BaseCurrency = "GBP" };
+        await shop.PublishAsync(shop.Product("tea", stock: 5) with { Cost = pound });
+        await shop.PublishAsync(shop.Product("chai", stock: 5) with { Cost = pound });
+        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where cost = 100") == 2);
+
+        // 61 units each: tea at its own cost, chai at the catalogue's, the others at none that is known.
+        Assert.Equal(
+            [new(Assam, "Assam Ltd", 3, 183, 61 * 350, 1, 1500), new DueWithSupplier(null, null, 1, 61, 0, 1, 0)],
+            await planning.GetDueBySupplierAsync().ToListAsync());
+        Assert.EndsWith(
+            "orderCostsMinorUnits\r\nassam,Assam Ltd,3,183,21350,1,1500\r\n,,1,61,0,1,0\r\n",
+            await http.GetStringAsync("/v1/reorder-proposals/by-supplier?format=csv"));
+        var due = await planning.GetDueOrdersAsync(Assam).ToDictionaryAsync(one => one.ProductId);
+        Assert.Equal((15_250, 6_100, null), (due["tea"].Value, due["chai"].Value, due["mate"].Value));
+
+        // What was ordered keeps the cost of its day.
+        Assert.Equal(2_500, (await planning.AcceptAsync(due["tea"].ProposalId, quantity: 10)).Value);
+        await planning.SetSupplyAsync("tea", supply with { UnitCost = 999 });
+        var sheet = await http.GetStringAsync("/v1/reorder-proposals?state=accepted&format=csv");
+        Assert.Contains("reason,unitCostMinorUnits,valueMinorUnits\r\n", sheet, StringComparison.Ordinal);
+        Assert.EndsWith(",250,2500\r\n", sheet, StringComparison.Ordinal);
+    }
+
+    private static async Task SellAsync(RunningForecasting shop, params string[] products)
+    {
+        foreach (var product in products)
+        {
+            await shop.SellAsync(product, days: 60, unitsOn: _ => 3);
+        }
+
+        await shop.ForecastAllAsync();
+        foreach (var product in products)
+        {
+            await shop.StockAsync(product, 5);
+        }
+
+        await shop.ReadProposalsAsync(list => list.Count(one => one.Quantity == 61) == products.Length);
+    }
+}
