@@ -17,8 +17,13 @@ internal static class PlanSheet
         var method = address.AbsolutePath.EndsWith("market-prices", StringComparison.Ordinal)
             ? HttpMethod.Post
             : HttpMethod.Put;
+        if (!MediaTypeHeaderValue.TryParse(charset is null ? "text/csv" : $"text/csv; charset={charset}", out var type))
+        {
+            throw new SetupException($"'{charset}' is not the name of a code page, such as windows-1250.");
+        }
+
         using var request = new HttpRequestMessage(method, address) { Content = new StreamContent(file.OpenRead()) };
-        request.Content.Headers.ContentType = new MediaTypeHeaderValue("text/csv", charset);
+        request.Content.Headers.ContentType = type;
         try
         {
             using var response = await http.SendAsync(request, cancellation);
