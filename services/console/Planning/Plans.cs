@@ -11,6 +11,10 @@ internal sealed record ProposedOrder(
     double ReorderPoint,
     string? Reason);
 
+/// <summary>The orders that are due with one supplier; amounts are minor units of the base currency.</summary>
+internal sealed record DueWithSupplier(
+    string? Name, int Proposals, long Value, int ProposalsWithoutCost, long OrderCosts);
+
 /// <summary>Stock against what is expected to sell.</summary>
 internal sealed record StockState(
     string ProductId, string Name, string State, int Stock, double ExpectedPerDay, double? DaysOfCover);
@@ -21,13 +25,15 @@ internal sealed record PlannedPromotion(
     double Discount);
 
 /// <summary>How earlier forecasts turned out.</summary>
-internal sealed record PastAccuracy(
-    string Group, int Forecasts, double? Wape, double? PlainMeanWape, double? Bias, double Within80);
+internal sealed record PastAccuracy(string Group, int Forecasts, double? Wape, double? PlainMeanWape, double? Bias);
 
 /// <summary>The forecast of one product.</summary>
 internal sealed record ProductPlan(
     string ProductId, string Method, DateOnly Origin, double Next28Days, PlanIntervals? Next28DaysIntervals,
-    double ReorderPoint, double OrderUpTo, int? UnitsSetAside);
+    double ReorderPoint, double OrderUpTo, int? UnitsSetAside, IReadOnlyList<OneOffOrder>? OrdersSetAside);
+
+/// <summary>An unusually large order that a forecast leaves out.</summary>
+internal sealed record OneOffOrder(string OrderId, DateOnly Day, int Units);
 
 /// <summary>Bounds of a total.</summary>
 internal sealed record PlanIntervals(double Low80, double High80);
