@@ -19,13 +19,8 @@ internal sealed class SalesCalendar(
         hash, one.Category, string.Join('\n', one.Products ?? []), one.FirstDay, one.LastDay, one.Discount));
 
     /// <summary>What a product cost on days of the past.</summary>
-    public PastPrice[] PricesOn(DateOnly[] days, ProductPrices product)
-    {
-        // Few of a shop's promotions concern one product: they are looked for once, not on each day.
-        var own = new SalesCalendar(
-            [.. promotions.Where(one => one.Covers(product.ProductId, product.Category))], seen);
-        return Array.ConvertAll(days, day => new PastPrice(ListRatioOn(day, product), own.PromotionOn(day, product)));
-    }
+    public PastPrice[] PricesOn(DateOnly[] days, ProductPrices product) =>
+        Array.ConvertAll(days, day => new PastPrice(ListRatioOn(day, product), PromotionOn(day, product)));
 
     /// <summary>Planned price of a product on a coming day, over its list price of today.</summary>
     public double PlannedRatioOn(DateOnly day, ProductPrices product) =>
