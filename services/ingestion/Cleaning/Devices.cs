@@ -14,6 +14,10 @@ internal static partial class Devices
         _ => "desktop",
     };
 
+    /// <summary>The kind that a sender names, in any case; null if it is not one of the three.</summary>
+    public static string? Named(string? category) =>
+        category?.ToLowerInvariant() is ("mobile" or "tablet" or "desktop") and var kind ? kind : null;
+
     // An Android that does not say "Mobile" is a tablet.
     [GeneratedRegex(
         "ipad|tablet|kindle|silk/|android(?!.*mobile)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

@@ -21,7 +21,14 @@ internal static class FormatEndpoints
             .WithSummary("CloudEvents 1.0: one with its attributes in the body or in headers, or a batch.");
         events.MapPost("/mp/collect", SendGoogleEvents).WithName(nameof(SendGoogleEvents)).WithMetadata(_forGoogle)
             .Accepts<JsonElement>("application/json", "text/plain")
-            .WithSummary("Events of Google Analytics 4, in its Measurement Protocol; api_secret is the key.");
+            .WithSummary("Events of Google Analytics 4, in its Measurement Protocol; api_secret is the key.")
+            .WithDescription(
+                "ip_override and user_agent, of the request or in an event's params, are context.ip and "
+                + "context.userAgent. user_location.country_id is context.country. device.category (mobile, tablet "
+                + "or desktop) takes precedence over the user agent. user_data becomes an identify event with "
+                + "country, region and city of the first address, and with email_address and phone_number if they "
+                + "are sent unhashed. Google's SHA-256 hashes cannot be matched with Ecom's keyed ones, so they are "
+                + "not kept. Each result lists in ignored what was left out of these fields.");
     }
 
     private static async Task<IResult> SendCloudEvents(

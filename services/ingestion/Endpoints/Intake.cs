@@ -71,6 +71,7 @@ internal sealed class Intake(
         var receipt = NewReceipt(context, batch.SentAt) with
         {
             Context = BatchContext.Read(batch.Context, options.Value.MaxDepth),
+            LeftOut = batch.LeftOut,
         };
         var rest = Activity.Current is { HasRemoteParent: true } ? receipt : receipt with { TraceParent = null };
         var received = batch.Events

@@ -169,4 +169,8 @@ internal static class BatchSlicer
 /// <param name="SentAt">Time of sending, for events that state none.</param>
 /// <param name="Context">The context of all events as sent; null if none is stated.</param>
 internal sealed record Batch(
-    IReadOnlyList<ReadOnlyMemory<byte>> Events, DateTimeOffset? SentAt, ReadOnlyMemory<byte>? Context);
+    IReadOnlyList<ReadOnlyMemory<byte>> Events, DateTimeOffset? SentAt, ReadOnlyMemory<byte>? Context)
+{
+    /// <inheritdoc cref="Receipt.LeftOut"/>
+    public IReadOnlyList<Rejection> LeftOut { get; init; } = [];
+}

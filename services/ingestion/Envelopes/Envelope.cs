@@ -100,14 +100,16 @@ internal sealed record Envelope
     private static Source ReadSource(Fields context, Fields properties, PersonalData personal)
     {
         var ip = context.Known("ip", personal.Ip(context.Text("ip")), Reasons.IpInvalid);
+        var device = context.Object("device");
         return new Source
         {
             SessionId = context.Id("sessionId") ?? properties.Id("session_id"),
-            DeviceId = context.Object("device").Id("id"),
+            DeviceId = device.Id("id"),
             IpHash = ip?.Hash,
             IpNetworkHash = ip?.Derived,
             IpCountry = context.Country("country"),
-            DeviceKind = Devices.KindOf(context.Text("userAgent")),
+            DeviceKind = device.Known("category", Devices.Named(device.Text("category")), Reasons.ValueUnknown)
+                ?? Devices.KindOf(context.Text("userAgent")),
             IsBot = Robots.IsRobot(context.Text("userAgent")),
         };
     }

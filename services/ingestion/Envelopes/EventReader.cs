@@ -99,7 +99,7 @@ internal sealed class EventReader(
                 Payload = mapped.FromOrder is null && !read.IsAlias ? null : Kept(),
                 BusinessId = mapped.BusinessId,
                 PhoneHash = mapped.PhoneHash,
-                LeftOut = fault.LeftOut,
+                LeftOut = receipt.LeftOut.Count == 0 ? fault.LeftOut : [.. fault.LeftOut, .. receipt.LeftOut],
                 Link = message is CustomerIdentified ? null : IdentityMapping.Link(envelope),
             }
             : read with

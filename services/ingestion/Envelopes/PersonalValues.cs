@@ -12,6 +12,7 @@ internal static partial class PersonalValues
     {
         "firstName", "lastName", "first_name", "last_name", "full_name", "fullName", "username", "address", "street",
         "birthday", "date_of_birth", "iban", "account_number", "cvv", "cvc", "password", "token",
+        "sha256_email_address", "sha256_phone_number",
     };
 
     /// <summary>Whether a field of this name is personal in every event.</summary>

@@ -18,4 +18,7 @@ internal sealed record Receipt(
 
     /// <summary>The browser that the request names, for events that name nobody; null if it names none.</summary>
     public string? AnonymousId { get; init; }
+
+    /// <summary>What the request says of all its events and is not kept; the verdict of each names it.</summary>
+    public IReadOnlyList<Rejection> LeftOut { get; init; } = [];
 }

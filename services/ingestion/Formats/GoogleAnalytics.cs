@@ -12,7 +12,6 @@ internal static class GoogleAnalytics
 {
     private const string PageView = "page_view";
     private const long LastMicrosecond = 253_402_300_799_999_999;
-    private const int LongestShared = 1_000;
 
     // Other names are events of the shop's own.
     private static readonly FrozenDictionary<string, string> _events = new Dictionary<string, string>
@@ -74,7 +73,7 @@ internal static class GoogleAnalytics
                 RawJson.Write(to => WriteIdentify(to, root, request is null ? null : $"{request}-user")));
         }
 
-        return new Batch([.. events], null, null);
+        return new Batch([.. events], null, null) { LeftOut = GoogleContext.NotKept(root) };
     }
 
     private static void WriteIdentify(Utf8JsonWriter to, JsonElement request, string? messageId)
@@ -106,7 +105,7 @@ internal static class GoogleAnalytics
         }
         else
         {
-            to.Copy("currency", Shared(parameters, "currency"));
+            to.Copy("currency", parameters.Shared("currency"));
             GoogleParameters.WriteItem(to, product);
         }
 
@@ -121,14 +120,10 @@ internal static class GoogleAnalytics
             to.WriteString("messageId", messageId);
         }
 
-        to.Copy("userId", Shared(request, "user_id"));
-        to.Copy("anonymousId", First(Shared(request, "client_id"), Shared(request, "app_instance_id")));
-        WriteTime(to, First(Shared(one, "timestamp_micros"), Shared(request, "timestamp_micros")));
-        to.WriteStartObject("context");
-        to.Copy("ip", Shared(request, "ip_override"));
-        to.Copy("userAgent", Shared(request, "user_agent"));
-        to.Copy("sessionId", Shared(one.Find("params"), "session_id"));
-        to.WriteEndObject();
+        to.Copy("userId", request.Shared("user_id"));
+        to.Copy("anonymousId", request.Shared("client_id").Or(request.Shared("app_instance_id")));
+        WriteTime(to, one.Shared("timestamp_micros").Or(request.Shared("timestamp_micros")));
+        GoogleContext.Write(to, request, one.Find("params"));
     }
 
     private static void WriteTime(Utf8JsonWriter to, JsonElement microseconds)
@@ -150,14 +145,4 @@ internal static class GoogleAnalytics
             to.Copy("timestamp", microseconds);
         }
     }
-
-    // What is written into each of many events must be small.
-    private static JsonElement Shared(JsonElement parent, string name) =>
-        parent.Find(name) is var value && value.ValueKind != JsonValueKind.Undefined
-        && JsonMarshal.GetRawUtf8Value(value).Length > LongestShared
-            ? throw new JsonException($"\"{name}\" is longer than {LongestShared} bytes.")
-            : value;
-
-    private static JsonElement First(JsonElement one, JsonElement other) =>
-        one.ValueKind == JsonValueKind.Undefined ? other : one;
 }

@@ -47,6 +47,9 @@ internal static class GoogleParameters
 
                     to.WriteEndArray();
                     break;
+                case GoogleContext.Ip or GoogleContext.UserAgent:
+                    // They go into the context, where the address is hashed.
+                    break;
                 case "page_location":
                     Uri.TryCreate(parameters.FindText(name), UriKind.Absolute, out var page);
                     to.WriteString("path", page?.AbsolutePath);

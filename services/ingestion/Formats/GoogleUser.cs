@@ -2,46 +2,67 @@ using System.Text.Json;
 
 namespace Ecom.Ingestion.Formats;
 
-/// <summary>User properties and consent of a request of Google Analytics 4 → parts of an identify event.</summary>
-/// <remarks>What has another form than Google's is passed on as it is, for the reader to name.</remarks>
+/// <summary>User properties, user data and consent of Google Analytics 4 → parts of an identify event.</summary>
+/// <remarks>
+/// What has another form than Google's is passed on as it is, for the reader to name. So are Google's hashes: ours are
+/// keyed hashes of the clear value, and one made of a hash would look like a change of the customer's e-mail address.
+/// </remarks>
 internal static class GoogleUser
 {
     private const string Properties = "user_properties";
+    private const string Data = "user_data";
     private const string Consent = "consent";
 
     /// <summary>Whether a request says anything of its customer or browser.</summary>
     public static bool IsDescribed(JsonElement request) =>
-        IsFilled(request.Find(Properties)) || IsFilled(request.Find(Consent));
+        request.Find(Properties).IsFilled() || request.Find(Data).IsFilled() || request.Find(Consent).IsFilled();
 
     /// <summary>Writes traits and consent into the open event.</summary>
     public static void Write(Utf8JsonWriter to, JsonElement request)
     {
-        var properties = request.Find(Properties);
         to.WriteStartObject("traits");
-        if (properties.ValueKind != JsonValueKind.Object && IsFilled(properties))
-        {
-            to.Copy(Properties, properties);
-        }
-
-        foreach (var (name, property) in properties.Entries())
+        foreach (var (name, property) in EntriesOf(request, Properties))
         {
             var value = property.Find("value");
             to.Copy(name, value.ValueKind == JsonValueKind.Undefined ? property : value);
         }
 
+        foreach (var (name, value) in EntriesOf(request, Data))
+        {
+            WriteData(to, name, value);
+        }
+
         to.WriteEndObject();
-        if (IsFilled(request.Find(Consent)))
+        if (request.Find(Consent).IsFilled())
         {
             to.Copy(Consent, request.Find(Consent));
         }
     }
 
-    // PHP writes an empty object as [].
-    private static bool IsFilled(JsonElement value) => value.ValueKind switch
+    // Each may be a list. A customer has one of each here, so the others get a name that the reader reports.
+    private static void WriteData(Utf8JsonWriter to, string name, JsonElement value)
     {
-        JsonValueKind.Undefined or JsonValueKind.Null => false,
-        JsonValueKind.Object => value.EnumerateObject().Any(),
-        JsonValueKind.Array => value.GetArrayLength() > 0,
-        _ => true,
-    };
+        var trait = name switch
+        {
+            "email" or "email_address" => "email",
+            "phone_number" => "phone",
+            "address" => "address",
+            _ => null,
+        };
+        if (trait is null || value.ValueKind != JsonValueKind.Array)
+        {
+            to.Copy(trait ?? name, value);
+            return;
+        }
+
+        foreach (var (index, one) in value.EnumerateArray().Index())
+        {
+            to.Copy(index == 0 ? trait : $"{name}[{index}]", one);
+        }
+    }
+
+    private static IEnumerable<(string Name, JsonElement Value)> EntriesOf(JsonElement request, string name) =>
+        request.Find(name) is { ValueKind: not JsonValueKind.Object } other && other.IsFilled()
+            ? [(name, other)]
+            : request.Find(name).Entries().Where(field => field.Value.IsFilled());
 }

@@ -9,6 +9,8 @@ namespace Ecom.Ingestion.Formats;
 /// </summary>
 internal static class RawJson
 {
+    private const int LongestShared = 1_000;
+
     public static ReadOnlyMemory<byte> Write(Action<Utf8JsonWriter> write)
     {
         var buffer = new ArrayBufferWriter<byte>();
@@ -23,6 +25,27 @@ internal static class RawJson
     /// <summary>The value under a name; undefined if there is none, or no object.</summary>
     public static JsonElement Find(this JsonElement parent, string name) =>
         parent.ValueKind == JsonValueKind.Object && parent.TryGetProperty(name, out var value) ? value : default;
+
+    /// <summary>The value under a name, to be written into each of many events.</summary>
+    /// <exception cref="JsonException">It is too long for that.</exception>
+    public static JsonElement Shared(this JsonElement parent, string name) =>
+        parent.Find(name) is var value && value.ValueKind != JsonValueKind.Undefined
+        && JsonMarshal.GetRawUtf8Value(value).Length > LongestShared
+            ? throw new JsonException($"\"{name}\" is longer than {LongestShared} bytes.")
+            : value;
+
+    /// <summary>The value if it says anything, else the other one.</summary>
+    public static JsonElement Or(this JsonElement value, JsonElement other) => value.IsFilled() ? value : other;
+
+    /// <summary>False if it is absent, null or empty. PHP writes an empty object as [].</summary>
+    public static bool IsFilled(this JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Undefined or JsonValueKind.Null => false,
+        JsonValueKind.String => JsonMarshal.GetRawUtf8Value(value).Length > "\"\"".Length,
+        JsonValueKind.Object => value.EnumerateObject().Any(),
+        JsonValueKind.Array => value.GetArrayLength() > 0,
+        _ => true,
+    };
 
     /// <summary>A text under a name; null if it is none that can be read.</summary>
     public static string? FindText(this JsonElement parent, string name)
