@@ -59,9 +59,6 @@ internal sealed record ServedModel(Generation Generation, ModelWithIds Model, Pr
     /// Similar products by position, as they were read: within a generation they never change, so they are kept.
     /// </summary>
     public byte[]?[] Similar { get; } = new byte[]?[Products.Length];
-
-    /// <summary>The trainer's name as UTF-8 of JSON.</summary>
-    public byte[] Trainer { get; } = JsonSerializer.SerializeToUtf8Bytes(Generation.Trainer);
 }
 
 /// <summary>A recommender that speaks product ids instead of indexes.</summary>

@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Jobs;
 
@@ -66,8 +65,7 @@ internal sealed class SegmentList(string name, RankedProduct[] products)
 {
     public string Name { get; } = name;
 
-    /// <summary>The name, escaped for the inside of a JSON string.</summary>
-    public byte[] EscapedName { get; } = Encoding.UTF8.GetBytes(JsonSerializer.Serialize(name)[1..^1]);
+    public byte[] Utf8Name { get; } = Encoding.UTF8.GetBytes(name);
 
     public RankedProduct[] Products { get; } = products;
 }

@@ -63,11 +63,9 @@ internal sealed class ProductFacts
         Brand = CodeOf(master?.Brand);
         Category = CodeOf(master?.Category);
         PriceBand = master?.Price is > 0 and var price ? (int)(Math.Log2(price) * BandsPerOctave) : -1;
-        var name = master is null ? "null" : JsonSerializer.Serialize(master.Name);
-        EscapedId = Encoding.UTF8.GetBytes(JsonSerializer.Serialize(id)[1..^1]);
-        IdAndName = Encoding.UTF8.GetBytes($"\"productId\":{JsonSerializer.Serialize(id)},\"name\":{name}");
-        var spoken = JsonSerializer.Serialize(master?.Name ?? id);
-        SpokenName = Encoding.UTF8.GetBytes(spoken[1..^1]);
+        JsonId = JsonEncodedText.Encode(id);
+        JsonName = master?.Name is { } name ? JsonEncodedText.Encode(name) : null;
+        SpokenName = Encoding.UTF8.GetBytes(master?.Name ?? id);
     }
 
     /// <summary>From the catalogue; null if the shop never sent the product.</summary>
@@ -90,13 +88,12 @@ internal sealed class ProductFacts
     /// <summary>Equal for products that cost about the same; -1 if unknown.</summary>
     public int PriceBand { get; }
 
-    /// <summary>The id, escaped for the inside of a JSON string.</summary>
-    public byte[] EscapedId { get; }
+    public JsonEncodedText JsonId { get; }
 
-    /// <summary>The members productId and name as UTF-8 of JSON.</summary>
-    public byte[] IdAndName { get; }
+    /// <summary>Null if the catalogue does not know it.</summary>
+    public JsonEncodedText? JsonName { get; }
 
-    /// <summary>The name, else the id, escaped for the inside of a JSON string.</summary>
+    /// <summary>The name, else the id, in UTF-8.</summary>
     public byte[] SpokenName { get; }
 
     public static ProductFacts Unknown(string id) => new(id, null);

@@ -16,7 +16,7 @@ internal readonly ref struct AnswerHead
 
     public required bool Personalised { get; init; }
 
-    /// <summary>Name of the visitor's segment, escaped; empty if unknown.</summary>
+    /// <summary>Name of the visitor's segment; empty if unknown.</summary>
     public ReadOnlySpan<byte> Segment { get; init; }
 
     public required ServedModel? Model { get; init; }

@@ -1,14 +1,21 @@
-using System.Text;
+using System.Buffers;
+using System.Globalization;
 using System.Text.Json;
+using System.Text.Unicode;
 using Ecom.Recommendation.Lists;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>Writes answers: names, sources and reasons are UTF-8 beforehand, and are only copied.</summary>
+/// <summary>Writes answers straight from the candidates, with no objects in between.</summary>
 internal static class AnswerWriter
 {
-    private static readonly byte[][] _sources =
-        [.. Enum.GetValues<ListSource>().Select(source => Encoding.UTF8.GetBytes(PlacementSources.NameOf(source)))];
+    private const int LongestNumbers = 64;
+
+    private static readonly JsonEncodedText[] _sources =
+        [.. Enum.GetValues<ListSource>().Select(source => JsonEncodedText.Encode(PlacementSources.NameOf(source)))];
+
+    [ThreadStatic]
+    private static ArrayBufferWriter<byte>? _buffer;
 
     /// <summary>The answer as <see cref="RecommendationAnswer"/> describes it.</summary>
     /// <param name="answer">What is answered.</param>
@@ -18,97 +25,131 @@ internal static class AnswerWriter
     public static Utf8Answer Write(
         in AnswerHead answer, ReadOnlySpan<Candidate> candidates, ReadOnlySpan<int> places, VisitorState state)
     {
-        var json = new Utf8Answer();
-        json.Raw("{\"recommendationId\":\""u8).Text(answer.Id)
-            .Raw("\",\"placement\":\""u8).Raw(answer.Placement)
-            .Raw(answer.Arm is null ? default : "\",\"experiment\":\""u8).Text(answer.Arm?.Experiment)
-            .Raw(answer.Arm is null ? default : "\",\"arm\":\""u8).Text(answer.Arm?.Name)
-            .Raw("\",\"source\":\""u8).Raw(places.IsEmpty ? "none"u8 : _sources[(int)candidates[places[0]].Source])
-            .Raw("\",\"personalised\":"u8).Raw(answer.Personalised ? "true"u8 : "false"u8)
-            .Raw(",\"items\":["u8);
+        var buffer = _buffer ??= new ArrayBufferWriter<byte>();
+        buffer.ResetWrittenCount();
+        using var json = new Utf8JsonWriter(buffer, new JsonWriterOptions { SkipValidation = true });
+        json.WriteStartObject();
+        json.WriteString("recommendationId"u8, answer.Id);
+        json.WriteString("placement"u8, answer.Placement);
+        if (answer.Arm is { } arm)
+        {
+            json.WriteString("experiment"u8, arm.Experiment);
+            json.WriteString("arm"u8, arm.Name);
+        }
+
+        json.WriteString("source"u8, places.IsEmpty ? "none" : _sources[(int)candidates[places[0]].Source].Value);
+        json.WriteBoolean("personalised"u8, answer.Personalised);
+        json.WriteStartArray("items"u8);
         for (var at = 0; at < places.Length; at++)
         {
             WriteItem(json, at + 1, candidates[places[at]], state, answer.Segment);
         }
 
-        json.Raw("],\"model\":"u8);
+        json.WriteEndArray();
         WriteModel(json, answer);
-        json.Raw(",\"degraded\":"u8);
-        if (answer.DegradedBecause.IsEmpty)
+        WriteRemarks(json, answer);
+        WriteNext(json, answer.Cursor, candidates, places);
+        json.WriteEndObject();
+        json.Flush();
+        return new Utf8Answer(buffer.WrittenSpan);
+    }
+
+    private static void WriteItem(
+        Utf8JsonWriter json, int position, in Candidate candidate, VisitorState state, ReadOnlySpan<byte> segment)
+    {
+        json.WriteStartObject();
+        json.WriteNumber("position"u8, position);
+        json.WriteString("productId"u8, candidate.Facts.JsonId);
+        if (candidate.Facts.JsonName is { } name)
         {
-            json.Raw("false"u8);
+            json.WriteString("name"u8, name);
         }
         else
         {
-            json.Raw("true,\"degradedBecause\":\""u8).Raw(answer.DegradedBecause).Raw("\""u8);
+            json.WriteNull("name"u8);
+        }
+
+        WriteRounded(json, "score"u8, float.IsFinite(candidate.Score) ? candidate.Score : 0, "G6");
+        json.WriteString("source"u8, _sources[(int)candidate.Source]);
+        WriteReason(json, candidate, ReasonText.Of(candidate, state), segment);
+        json.WriteEndObject();
+    }
+
+    private static void WriteReason(
+        Utf8JsonWriter json, in Candidate candidate, ReasonText reason, ReadOnlySpan<byte> segment)
+    {
+        var because = reason.Because?.Facts;
+        var isOfSegment = candidate.Source == ListSource.Segment;
+        json.WriteStartObject("reason"u8);
+        json.WriteString("code"u8, reason.Code);
+        json.WritePropertyName("text"u8);
+        json.WriteStringValueSegment(reason.Text, isFinalSegment: false);
+        if (because is not null && candidate.Of > 0)
+        {
+            Span<byte> counts = stackalloc byte[LongestNumbers];
+            Utf8.TryWrite(counts, $"{candidate.Together} of {candidate.Of} baskets with ", out var length);
+            json.WriteStringValueSegment(counts[..length], isFinalSegment: false);
+        }
+
+        json.WriteStringValueSegment(isOfSegment ? segment : because?.SpokenName, isFinalSegment: true);
+        if (because is not null)
+        {
+            json.WriteString("productId"u8, because.JsonId);
+        }
+
+        if (isOfSegment)
+        {
+            json.WriteString("segment"u8, segment);
+        }
+
+        if (candidate.Of > 0)
+        {
+            json.WriteNumber("together"u8, candidate.Together);
+            json.WriteNumber("of"u8, candidate.Of);
+        }
+
+        json.WriteEndObject();
+    }
+
+    private static void WriteModel(Utf8JsonWriter json, in AnswerHead answer)
+    {
+        if (answer.Model?.Generation is not { } generation)
+        {
+            json.WriteNull("model"u8);
+            return;
+        }
+
+        json.WriteStartObject("model"u8);
+        json.WriteNumber("version"u8, generation.ModelVersion);
+        json.WriteString("trainer"u8, generation.Trainer);
+        json.WriteNumber("generation"u8, generation.Number);
+        WriteRounded(json, "ageSeconds"u8, answer.ModelAgeSeconds, "F1");
+        json.WriteEndObject();
+    }
+
+    private static void WriteRemarks(Utf8JsonWriter json, in AnswerHead answer)
+    {
+        json.WriteBoolean("degraded"u8, !answer.DegradedBecause.IsEmpty);
+        if (!answer.DegradedBecause.IsEmpty)
+        {
+            json.WriteString("degradedBecause"u8, answer.DegradedBecause);
         }
 
         if (!answer.Filtered.IsEmpty)
         {
-            json.Raw(",\"filtered\":\""u8).Raw(answer.Filtered).Raw("\",\"fitting\":"u8).Number(answer.Fitting);
+            json.WriteString("filtered"u8, answer.Filtered);
+            json.WriteNumber("fitting"u8, answer.Fitting);
         }
 
         if (answer.Ignored is { Count: > 0 } ignored)
         {
-            json.Raw(",\"ignored\":"u8).Raw(JsonSerializer.SerializeToUtf8Bytes(ignored));
+            json.WritePropertyName("ignored"u8);
+            JsonSerializer.Serialize(json, ignored);
         }
-
-        WriteNext(json, answer.Cursor, candidates, places);
-        return json.Raw("}"u8);
-    }
-
-    private static void WriteItem(
-        Utf8Answer json, int position, in Candidate candidate, VisitorState state, ReadOnlySpan<byte> segment)
-    {
-        var reason = ReasonText.Of(candidate, state);
-        json.Raw(position == 1 ? "{\"position\":"u8 : ",{\"position\":"u8).Number(position)
-            .Raw(","u8).Raw(candidate.Facts.IdAndName)
-            .Raw(",\"score\":"u8).Number(candidate.Score)
-            .Raw(",\"source\":\""u8).Raw(_sources[(int)candidate.Source])
-            .Raw("\",\"reason\":{\"code\":\""u8).Raw(reason.Code)
-            .Raw("\",\"text\":\""u8).Raw(reason.Text);
-        if (reason.Because is { } because)
-        {
-            var facts = because.Facts;
-            if (candidate.Of > 0)
-            {
-                json.Number(candidate.Together).Raw(" of "u8).Number(candidate.Of).Raw(" baskets with "u8);
-            }
-
-            json.Raw(facts.SpokenName).Raw("\",\"productId\":\""u8).Raw(facts.EscapedId);
-        }
-
-        if (candidate.Source == ListSource.Segment)
-        {
-            json.Raw(segment).Raw("\",\"segment\":\""u8).Raw(segment);
-        }
-
-        json.Raw("\""u8);
-        if (candidate.Of > 0)
-        {
-            json.Raw(",\"together\":"u8).Number(candidate.Together).Raw(",\"of\":"u8).Number(candidate.Of);
-        }
-
-        json.Raw("}}"u8);
-    }
-
-    private static void WriteModel(Utf8Answer json, in AnswerHead answer)
-    {
-        if (answer.Model is not { } model)
-        {
-            json.Raw("null"u8);
-            return;
-        }
-
-        json.Raw("{\"version\":"u8).Number(model.Generation.ModelVersion)
-            .Raw(",\"trainer\":"u8).Raw(model.Trainer)
-            .Raw(",\"generation\":"u8).Number(model.Generation.Number)
-            .Raw(",\"ageSeconds\":"u8).Tenths(answer.ModelAgeSeconds)
-            .Raw("}"u8);
     }
 
     private static void WriteNext(
-        Utf8Answer json, PageCursor? before, ReadOnlySpan<Candidate> candidates, ReadOnlySpan<int> places)
+        Utf8JsonWriter json, PageCursor? before, ReadOnlySpan<Candidate> candidates, ReadOnlySpan<int> places)
     {
         var page = new Product[places.Length];
         for (var at = 0; at < places.Length; at++)
@@ -119,7 +160,16 @@ internal static class AnswerWriter
         Span<byte> text = stackalloc byte[PageCursor.LengthOf(before, page.Length)];
         if (PageCursor.Write(before, page, text) is var length and > 0)
         {
-            json.Raw(",\"next\":\""u8).Raw(text[..length]).Raw("\""u8);
+            json.WriteString("next"u8, text[..length]);
         }
+    }
+
+    private static void WriteRounded<T>(Utf8JsonWriter json, ReadOnlySpan<byte> name, T number, string format)
+        where T : IUtf8SpanFormattable
+    {
+        Span<byte> digits = stackalloc byte[LongestNumbers];
+        number.TryFormat(digits, out var length, format, CultureInfo.InvariantCulture);
+        json.WritePropertyName(name);
+        json.WriteRawValue(digits[..length], skipInputValidation: true);
     }
 }

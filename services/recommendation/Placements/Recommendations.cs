@@ -93,7 +93,7 @@ internal sealed partial class Recommendations(
         var head = HeadOf(request, model, values, fitting, candidates.Items, places) with
         {
             Id = id.Write(),
-            Segment = gathering.Segment?.EscapedName,
+            Segment = gathering.Segment?.Utf8Name,
         };
         if (!request.IsPreview)
         {

@@ -94,7 +94,7 @@ public sealed class GatheringTests
             Arm = null,
             Placement = "home"u8,
             Personalised = false,
-            Segment = gathering.Segment!.EscapedName,
+            Segment = gathering.Segment!.Utf8Name,
             Model = null,
             ModelAgeSeconds = 0,
             DegradedBecause = default,
