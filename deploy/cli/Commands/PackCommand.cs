@@ -47,9 +47,11 @@ internal static class PackCommand
                 $"{Path.GetFileName(package)} [grey]{new FileInfo(package).Length / BytesPerMegabyte:0.0} MB[/]");
         }
 
-        if (!File.Exists(Path.Combine(Repository.Root, "LICENSE")))
+        if (Licence.Of(packages[0]) is null)
         {
-            AnsiConsole.MarkupLine("[yellow]They grant no licence: there is no file LICENSE at the root.[/]");
+            AnsiConsole.MarkupLine(
+                "[yellow]They grant no licence: add a file LICENSE at the root, or set PackageLicenseExpression in "
+                + "Directory.Build.props.[/]");
         }
 
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;

@@ -45,8 +45,8 @@ internal sealed class Packing(PackOptions options, Release release, Action<strin
             var parts = new List<Task<string>> { PackCommandAsync(cancellation) };
             if (!options.CommandOnly)
             {
-                parts.Add(PackAsync("shared/Ecom.Client", "Ecom.Client", ["--no-build"], cancellation));
-                parts.Add(PackBrowserClientAsync(cancellation));
+                var client = PackAsync("shared/Ecom.Client", "Ecom.Client", ["--no-build"], cancellation);
+                parts.AddRange([client, PackBrowserClientAsync(client, cancellation)]);
             }
 
             if (options.Deep)
@@ -108,7 +108,7 @@ internal sealed class Packing(PackOptions options, Release release, Action<strin
         return Path.Combine(options.Folder, $"{package}.{release.Version}.nupkg");
     }
 
-    private async Task<string> PackBrowserClientAsync(CancellationToken cancellation)
+    private async Task<string> PackBrowserClientAsync(Task<string> dotnetClient, CancellationToken cancellation)
     {
         await DebianPackages.EnsureAsync([DebianPackages.Npm], report, cancellation);
         await NodeModules.EnsureAsync(BrowserClient, report, cancellation);
@@ -125,13 +125,7 @@ internal sealed class Packing(PackOptions options, Release release, Action<strin
         description["homepage"] = release.Address?.AbsoluteUri;
         description.Remove("devDependencies");
         description.Remove("scripts");
-        var licence = PathOf("LICENSE");
-        description["license"] = File.Exists(licence) ? "SEE LICENSE IN LICENSE" : "UNLICENSED";
-        if (File.Exists(licence))
-        {
-            File.Copy(licence, Path.Combine(copy, "LICENSE"));
-        }
-
+        description["license"] ??= Licence.Of(await dotnetClient, copy) ?? "UNLICENSED";
         await File.WriteAllTextAsync(
             Path.Combine(copy, "package.json"), description.ToJsonString(), cancellation);
         await ExternalCommand.RunAsync("npm", ["pack", copy, "--pack-destination", options.Folder], cancellation);

@@ -32,6 +32,22 @@ public sealed class PackTests : IDisposable
         Assert.NotEqual(first.Commit, second.Commit);
     }
 
+    [Fact]
+    public async Task A_clone_of_a_local_url_has_the_version_of_its_origin_unless_it_lacks_the_history()
+    {
+        Git("init");
+        Commit("one");
+        Commit("two");
+        var origin = await Release.ReadAsync(_folder, TimeProvider.System, default);
+        Git("clone", $"file://{_folder}", "whole");
+        Git("clone", "--depth", "1", $"file://{_folder}", "shallow");
+
+        Assert.Equal(origin, await Release.ReadAsync(Path.Combine(_folder, "whole"), TimeProvider.System, default));
+        var refusal = await Assert.ThrowsAsync<SetupException>(
+            () => Release.ReadAsync(Path.Combine(_folder, "shallow"), TimeProvider.System, default));
+        Assert.Contains("git fetch --unshallow", refusal.Message, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("https://code.example/shop/ecom.git", "https://code.example/shop/ecom")]
     [InlineData("https://ann:secret@code.example/shop/ecom", "https://code.example/shop/ecom")]
