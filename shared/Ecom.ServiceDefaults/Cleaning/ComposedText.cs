@@ -6,8 +6,9 @@ namespace Ecom.ServiceDefaults.Cleaning;
 
 /// <summary>Unicode normal form C, so that "é" typed in two ways is one product name and one id.</summary>
 /// <remarks>
-/// Our own, because <see cref="string.Normalize()"/> returns its input unchanged under invariant globalization, which
-/// the services need to run on machines without ICU. Unicode Standard Annex 15: decompose, order by class, compose.
+/// Our own, because <see cref="string.Normalize()"/> does nothing under invariant globalization. Without that, ids and
+/// hashes would depend on the machine's ICU: version 72 orders 10 marks and lower-cases 27 letters differently, and
+/// U+FFFE throws. Unicode Standard Annex 15: decompose, order by class, compose.
 /// </remarks>
 internal static class ComposedText
 {
