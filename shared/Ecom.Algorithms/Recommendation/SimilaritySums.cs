@@ -5,6 +5,7 @@ internal sealed class SimilaritySums(int items)
 {
     private readonly float[] _sums = new float[items];
     private readonly int[] _touched = new int[items];
+    private readonly bool[] _isTouched = new bool[items];
     private readonly float[] _scores = new float[items];
     private int _count;
 
@@ -18,9 +19,11 @@ internal sealed class SimilaritySums(int items)
             var values = right.WeightsOf(users[u]);
             for (var at = 0; at < targets.Length; at++)
             {
+                // A sum stays 0 as long as its users weigh nothing.
                 ref var sum = ref _sums[targets[at]];
-                if (sum == 0)
+                if (sum == 0 && !_isTouched[targets[at]])
                 {
+                    _isTouched[targets[at]] = true;
                     _touched[_count++] = targets[at];
                 }
 
@@ -39,6 +42,7 @@ internal sealed class SimilaritySums(int items)
             ref var sum = ref _sums[touched[at]];
             _scores[at] = sum > 0 ? scale(item, touched[at], sum) : 0;
             sum = 0;
+            _isTouched[touched[at]] = false;
         }
 
         var best = TopItems.Select(_scores.AsSpan(0, _count), neighbours, floor: 0, exclude: []);
