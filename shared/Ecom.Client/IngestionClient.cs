@@ -48,7 +48,7 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
         IReadOnlyCollection<ShopEvent> events, CancellationToken cancellation = default) =>
         SendManyAsync(HttpMethod.Post, "v1/batch", "batch", events, cancellation);
 
-    /// <summary>Tells products, in as many requests as needed; one that did not change is a duplicate.</summary>
+    /// <summary>Sends products, in as many requests as needed; one that did not change is a duplicate.</summary>
     /// <inheritdoc cref="SendBatchAsync"/>
     public Task<IReadOnlyList<EventVerdict>> PutProductsAsync(
         IReadOnlyCollection<CatalogueProduct> products, CancellationToken cancellation = default) =>

@@ -28,7 +28,7 @@ public sealed partial class PlanningClient(HttpClient http)
         ReadPagesAsync<ReorderProposal>(
             "v1/reorder-proposals", [("state", "open"), ("supplier", supplier)], cancellation);
 
-    /// <summary>Tells that an order was placed; it counts as stock until it has come.</summary>
+    /// <summary>Reports that an order was placed; it counts as stock until it has come.</summary>
     /// <param name="proposalId">The proposal.</param>
     /// <param name="quantity">Units that were ordered; null is what was proposed.</param>
     /// <param name="expectedAt">When they come; null is the end of the lead time.</param>
@@ -39,7 +39,7 @@ public sealed partial class PlanningClient(HttpClient http)
         _requests.SendAsync<ReorderProposal>(
             HttpMethod.Post, $"v1/reorder-proposals/{proposalId}/accept", new { quantity, expectedAt }, cancellation);
 
-    /// <summary>Tells a promotion, past or planned, in place of the one that had this id.</summary>
+    /// <summary>Enters a promotion, past or planned, in place of the one that had this id.</summary>
     public Task TellPromotionAsync(
         string promotionId, PlannedPromotion promotion, CancellationToken cancellation = default) =>
         _requests.SendAsync<JsonElement>(

@@ -17,7 +17,7 @@ namespace Ecom.Cli.Backup;
 /// <remarks>
 /// What ingestion sent is in its log. Most consumers note each message in their inbox: what one of them lacks is sent
 /// again. Others know orders, payments and products by their own ids: these are sent again for some days, which is
-/// longer than a message waits that failed. Champions, segments and alerts are told again as they stand.
+/// longer than a message waits that failed. Champions, segments and alerts are published again as they stand.
 /// </remarks>
 /// <param name="connection">The administrator's, in the database, which nobody uses yet.</param>
 /// <param name="copiedAt">When the database was copied.</param>

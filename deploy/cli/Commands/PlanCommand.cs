@@ -74,7 +74,7 @@ internal static class PlanCommand
             what,
             $"""
             Sends a sheet of {what} with the columns {columns}.
-            It may be sent again: lines replace what they told before.
+            It may be sent again: lines replace what was sent before.
             Returns 1 if a line is wrong; the others are taken.
 
             Example: ./ecom plan {what} {what}.csv, with

@@ -83,7 +83,7 @@ internal sealed class Catalogue
 
     /// <summary>Objects for <c>PUT /v1/products/bulk</c>, by id.</summary>
     /// <param name="changedAt">Time of what orders tell: the catalogue is not newer than its shop.</param>
-    /// <param name="isWanted">Whether a product that only orders name is to be told.</param>
+    /// <param name="isWanted">Whether a product that only orders name is to be sent.</param>
     public IEnumerable<ReadOnlyMemory<byte>> ToJson(DateTimeOffset changedAt, Func<string, bool> isWanted)
     {
         if (_hasUnnamedGoods)

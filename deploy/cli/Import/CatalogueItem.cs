@@ -32,10 +32,10 @@ internal sealed class CatalogueItem
         .Select(name => name.Key).FirstOrDefault();
 
     /// <summary>Adds what a file says; what an earlier one said of other things stays.</summary>
-    public void List(Dictionary<string, object?> told)
+    public void List(Dictionary<string, object?> given)
     {
-        Listed ??= told;
-        foreach (var (member, value) in told.Where(one => one.Value is not null))
+        Listed ??= given;
+        foreach (var (member, value) in given.Where(one => one.Value is not null))
         {
             Listed[member] = value;
         }

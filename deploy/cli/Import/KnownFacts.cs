@@ -23,14 +23,14 @@ internal sealed class KnownFacts : IDisposable
             return;
         }
 
-        var told = fields.Where(field => IsTelling(field) || _places.Contains(field))
+        var stated = fields.Where(field => IsTelling(field) || _places.Contains(field))
             .Select(field => (Field: field, Value: ValueOf(rows, field)))
             .Where(fact => fact.Value is not null)
             .ToDictionary(fact => fact.Field, fact => fact.Value!);
-        _facts.Add(new PersonFacts(id, at, rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name, told));
+        _facts.Add(new PersonFacts(id, at, rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name, stated));
     }
 
-    /// <summary>One event for each customer of whom something is known: the newest that was told.</summary>
+    /// <summary>One event for each customer of whom something is known: the newest that was given.</summary>
     /// <param name="json">Writes events.</param>
     /// <param name="otherwise">Time of what has none.</param>
     public IEnumerable<PreparedEvent> Describe(EventJson json, DateTimeOffset otherwise)

@@ -30,7 +30,7 @@ internal sealed class OrderEvents(EventJson json)
             yield return WriteReturn(order, rows);
         }
 
-        // Of an order that another file told, ingestion knows what it was.
+        // Of an order that came in another file, ingestion knows what it was.
         if ((order.IsSold && order.PaidBack is not null) || order is { IsOfOrder: true, Returned.Count: 0 })
         {
             var (id, at) = ($"{order.Source}-refund-{order.Id}", order.RefundedAt ?? order.PlacedAt);

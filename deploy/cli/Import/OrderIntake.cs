@@ -122,12 +122,12 @@ internal sealed class OrderIntake(
     {
         var kept = new List<Record>();
         var products = new HashSet<(string? Event, string? Product)>();
-        foreach (var told in rows.GroupBy(row => (row.Table, row.Line)))
+        foreach (var source in rows.GroupBy(row => (row.Table, row.Line)))
         {
-            var named = told.Select(row => (row[Targets.Event], row[Targets.Product])).ToArray();
+            var named = source.Select(row => (row[Targets.Event], row[Targets.Product])).ToArray();
             if (!named.Any(products.Contains))
             {
-                kept.AddRange(told);
+                kept.AddRange(source);
                 products.UnionWith(named);
             }
         }

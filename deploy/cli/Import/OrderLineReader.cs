@@ -36,7 +36,7 @@ internal sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> price
                     ? first : null;
     }
 
-    // A product with variants is told twice by some programs: with its price, and as the variant at none.
+    // A product with variants is listed twice by some programs: with its price, and as the variant at none.
     private static bool IsRepeatedVariant(ShopLine line, ShopLine[] lines) =>
         line.Amount == 0 && line.Row[Targets.Type] is { } type && lines.Any(other => other.Amount != 0
             && other.Product == line.Product && other.Quantity == line.Quantity && other.Row[Targets.Type] != type);

@@ -75,8 +75,8 @@ internal sealed class OtherEvents(EventJson json, People people)
         }
 
         // Several products were added at once: one event each.
-        var told = isAboutProducts ? rows.Where(row => row[Targets.Product] is not null).ToArray() : [rows[0]];
-        return [.. told.Index().Select(one =>
+        var relevant = isAboutProducts ? rows.Where(row => row[Targets.Product] is not null).ToArray() : [rows[0]];
+        return [.. relevant.Index().Select(one =>
             (one.Index == 0 ? name : null, Write(name, one.Item, rows, at, actor, faults)))];
     }
 

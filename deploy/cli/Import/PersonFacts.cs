@@ -33,32 +33,32 @@ internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, 
     public static PersonFacts Read(BinaryReader from)
     {
         var (id, at, source) = (from.ReadString(), from.ReadInt64(), from.ReadString());
-        var told = new Dictionary<string, string>();
+        var fields = new Dictionary<string, string>();
         for (var left = from.ReadInt32(); left > 0; left--)
         {
-            told.Add(from.ReadString(), from.ReadString());
+            fields.Add(from.ReadString(), from.ReadString());
         }
 
-        return new PersonFacts(id, new DateTimeOffset(at, TimeSpan.Zero), source, told);
+        return new PersonFacts(id, new DateTimeOffset(at, TimeSpan.Zero), source, fields);
     }
 
     /// <summary>These facts and newer ones, which win.</summary>
     public PersonFacts With(PersonFacts newer)
     {
-        var told = new Dictionary<string, string>(Fields);
+        var merged = new Dictionary<string, string>(Fields);
         foreach (var (field, value) in newer.Fields)
         {
-            told[field] = value;
+            merged[field] = value;
         }
 
-        return newer with { Fields = told };
+        return newer with { Fields = merged };
     }
 
     /// <summary>An identify event.</summary>
     public PreparedEvent ToEvent(EventJson json, DateTimeOffset otherwise)
     {
-        var told = Fields.OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");
-        var content = EventJson.HashOf(Encoding.UTF8.GetBytes(string.Join('\n', told)));
+        var lines = Fields.OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");
+        var content = EventJson.HashOf(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
         return json.Write("identify", $"{Source}-{Id}-{content:x16}", At == default ? otherwise : At,
             new Actor { Customer = Id }, Write);
     }

@@ -4,7 +4,7 @@ namespace Ecom.Cli.Import;
 
 /// <summary>
 /// What was sent from here, as pairs of hashes in <c>.local/imports/sent</c>: an order that comes again with other
-/// lines is told from one that is the same.
+/// lines is told apart from one that is the same.
 /// </summary>
 /// <param name="folder">Where states of imports are kept.</param>
 /// <param name="address">Where events go: another system knows other orders.</param>

@@ -116,7 +116,7 @@ internal sealed class ShopImport(
         return total;
     }
 
-    // A catalogue knows more of a product than an order does: only what earlier orders told is told again.
+    // A catalogue knows more of a product than an order does: only what came from orders is sent again.
     private async Task<Tally> SendCatalogueAsync(
         History history, SentOrders sentBefore, CancellationToken cancellation)
     {

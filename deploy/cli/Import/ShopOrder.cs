@@ -68,7 +68,7 @@ internal sealed record ShopOrder
     /// <summary>Whether anything was bought.</summary>
     public bool IsSold => Sold.Count > 0 || (!HasLines && Goods > 0);
 
-    /// <summary>What was paid, as far as it can be told.</summary>
+    /// <summary>What was paid, as far as it is known.</summary>
     public decimal Paid => Total ?? (Goods + (Shipping ?? 0) + (Tax ?? 0));
 
     /// <summary>Whether all that was sold cost nothing.</summary>

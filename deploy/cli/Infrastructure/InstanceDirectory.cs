@@ -138,7 +138,7 @@ internal sealed class InstanceDirectory
     /// </summary>
     public async Task<IDisposable> LockAsync(string name, Action<string> report, CancellationToken cancellation)
     {
-        for (var told = false; ; told = true)
+        for (var reported = false; ; reported = true)
         {
             try
             {
@@ -147,7 +147,7 @@ internal sealed class InstanceDirectory
             }
             catch (IOException)
             {
-                if (!told)
+                if (!reported)
                 {
                     report($"waiting for another command that works in {Root}");
                 }

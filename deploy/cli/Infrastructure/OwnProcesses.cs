@@ -132,7 +132,7 @@ internal sealed class OwnProcesses(string instance)
     /// <summary>Asks the processes of a name to end, and ends what is left after the patience.</summary>
     public async Task StopAsync(string name, int signal, TimeSpan patience, CancellationToken cancellation)
     {
-        var told = new HashSet<int>();
+        var signalled = new HashSet<int>();
         for (var waited = TimeSpan.Zero; ; waited += _poll)
         {
             var left = All().Where(process => process.Name == name).ToArray();
@@ -147,7 +147,7 @@ internal sealed class OwnProcesses(string instance)
                 Signal(process, Kill);
             }
 
-            if (Find(name) is { } main && told.Add(main.Id))
+            if (Find(name) is { } main && signalled.Add(main.Id))
             {
                 Signal(main, signal);
             }

@@ -5,7 +5,7 @@ using StackExchange.Redis;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>Which servers an instance runs on. On any others its shop would be empty, and nobody told.</summary>
+/// <summary>Which servers an instance runs on. On any others its shop would be empty, without a warning.</summary>
 /// <remarks>Only addresses are kept, without users and passwords.</remarks>
 internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses given, bool docker)
 {

@@ -57,10 +57,10 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         servers.Remember();
         await _services.TakePortsAsync(cancellation);
         var given = ServiceDefinition.All.ToDictionary(service => service.Name, settings.For);
-        var told = ServiceDefinition.All.ToDictionary(
+        var environments = ServiceDefinition.All.ToDictionary(
             service => service.Name,
             service => environment.For(service, given[service.Name]).Concat(options.Variables).ToDictionary());
-        _environment = service => told[service.Name];
+        _environment = service => environments[service.Name];
         foreach (var lost in settings.Remember(given))
         {
             report($"{lost} was set before and is not set now: using its default");

@@ -21,7 +21,7 @@ internal sealed class GivenSettings
 
     /// <param name="instance">Remembers what was given.</param>
     /// <param name="environment">The environment of the command.</param>
-    /// <param name="known">What the services can be told; asked only if there is something to look up.</param>
+    /// <param name="known">The settings that the services have; asked only if there is something to look up.</param>
     /// <exception cref="SetupException">A setting is given that no service knows; says which is meant.</exception>
     public GivenSettings(
         InstanceDirectory instance, IReadOnlyDictionary<string, string> environment, Func<KnownSettings> known)
@@ -46,7 +46,7 @@ internal sealed class GivenSettings
         }
     }
 
-    /// <summary>What a service is told of it: its own settings, and those that all services read.</summary>
+    /// <summary>What a service gets of it: its own settings, and those that all services read.</summary>
     public IReadOnlyDictionary<string, string> For(ServiceDefinition service)
     {
         var own = _given.Where(variable => Concerns(variable.Key, service)).ToDictionary();
@@ -62,12 +62,12 @@ internal sealed class GivenSettings
         return own;
     }
 
-    /// <summary>Remembers what the services were told.</summary>
+    /// <summary>Remembers what the services were given.</summary>
     /// <returns>Names that were given when the system ran before, and are no longer.</returns>
-    public IReadOnlyList<string> Remember(IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> told)
+    public IReadOnlyList<string> Remember(IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> environments)
     {
         var now = new SortedDictionary<string, string[]>(
-            told.ToDictionary(service => service.Key, service => service.Value.Keys.Order().ToArray()));
+            environments.ToDictionary(service => service.Key, service => service.Value.Keys.Order().ToArray()));
         _instance.Save(File, now);
         return [.. (_before ?? []).Values.SelectMany(names => names).Except(now.Values.SelectMany(names => names))];
     }

@@ -4,7 +4,7 @@ using System.Runtime.Loader;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>What the services can be told: the properties of the classes of options in their programs.</summary>
+/// <summary>The settings that the services have: the properties of the classes of options in their programs.</summary>
 /// <param name="options">Classes that name their section of the configuration in a constant <c>Section</c>.</param>
 internal sealed class KnownSettings(IEnumerable<Type> options)
 {

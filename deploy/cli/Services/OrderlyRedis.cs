@@ -6,7 +6,7 @@ namespace Ecom.Cli.Services;
 /// Tells the services that Redis was stopped in order, so that they need not make again what it holds.
 /// </summary>
 /// <remarks>
-/// A server that starts again may lack what it was told last. So the last thing that it is told, after every service
+/// A server that starts again may lack its last writes. So the last thing that is written to it, after every service
 /// has stopped, is that the services' markers are closed: a server that still knows this knows all that came before.
 /// Such a marker is opened once, before the services start; a crash afterwards counts as a loss, as ever.
 /// </remarks>

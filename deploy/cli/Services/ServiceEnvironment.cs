@@ -5,7 +5,7 @@ using Ecom.Cli.Pack;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>What each service is told: addresses, keys, where it may write.</summary>
+/// <summary>What each service is given: addresses, keys, where it may write.</summary>
 internal sealed class ServiceEnvironment(
     InstanceDirectory instance,
     InfrastructureAddresses addresses,
@@ -25,7 +25,7 @@ internal sealed class ServiceEnvironment(
     public static Uri AddressOf(InstanceDirectory instance, ServiceDefinition service) =>
         new($"http://127.0.0.1:{instance.Ports.Known(service.Name)}");
 
-    /// <param name="service">Who is told.</param>
+    /// <param name="service">The service to start.</param>
     /// <param name="given">What the user sets of it.</param>
     /// <exception cref="SetupException">The user sets what the command makes itself.</exception>
     public IReadOnlyDictionary<string, string> For(

@@ -26,7 +26,7 @@ internal sealed class RawLog(SystemClient client, ShopTruth truth) : IDisposable
     /// <exception cref="SetupException">Ingestion does not answer, or refuses.</exception>
     public async Task FollowAsync(Action<string> report, CancellationToken cancellation)
     {
-        var told = Events;
+        var reported = Events;
         for (var isThrough = false; !isThrough;)
         {
             var after = _cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(_cursor)}";
@@ -37,9 +37,9 @@ internal sealed class RawLog(SystemClient client, ShopTruth truth) : IDisposable
             }
 
             (_cursor, isThrough) = (page.Next, page.CaughtUp);
-            if (Events - told >= EventsBetweenReports)
+            if (Events - reported >= EventsBetweenReports)
             {
-                told = Events;
+                reported = Events;
                 report($"reading the raw log: {Events:N0} events");
             }
         }

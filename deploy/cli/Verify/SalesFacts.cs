@@ -28,7 +28,7 @@ internal sealed class SalesFacts(
             """;
         const string Stock = "select product_id, stock::float8, 0::float8 from products where product_id = any($1)";
 
-        // Forecasting lowers the stock by what was sold since the shop told of it.
+        // Forecasting lowers the stock by what was sold since the shop sent it.
         const string Known =
             "select product_id, told_stock::float8, 0::float8 from products where product_id = any($1)";
         const string Days = """

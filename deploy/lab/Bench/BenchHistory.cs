@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Ecom.Lab.Bench;
 
 /// <summary>An entity as a read of features names it.</summary>
-internal sealed record EntityAsked(string Entity, string Id);
+internal sealed record EntityReference(string Entity, string Id);
 
 /// <summary>A year of made-up customers: several hundred tiles of state each.</summary>
 /// <param name="run">Marks the run in every id.</param>
@@ -15,13 +15,13 @@ internal sealed class BenchHistory(string run)
     private const int Payments = 8;
 
     /// <summary>The customer with a number.</summary>
-    public EntityAsked Customer(int number) => new("customer", $"history-{run}-{number}");
+    public EntityReference Customer(int number) => new("customer", $"history-{run}-{number}");
 
     /// <summary>A customer and the session, device, address, card and product of its payments.</summary>
     /// <remarks>
     /// Address and card are stored under keyed hashes that nobody outside knows: these two are read, but empty.
     /// </remarks>
-    public IReadOnlyList<EntityAsked> PaymentOf(int number) =>
+    public IReadOnlyList<EntityReference> PaymentOf(int number) =>
     [
         Customer(number),
         new("session", $"session-{run}-{number}"),

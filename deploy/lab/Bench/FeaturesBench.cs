@@ -63,7 +63,7 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
     private HttpRequestMessage One(long number) => new(
         HttpMethod.Get, client.Address("feature-store", $"/v1/features/customer/{_history.Customer(Pick(number)).Id}"));
 
-    private HttpRequestMessage Many(IReadOnlyList<EntityAsked> entities) =>
+    private HttpRequestMessage Many(IReadOnlyList<EntityReference> entities) =>
         new(HttpMethod.Post, client.Address("feature-store", ManyRoute))
         {
             Content = new ByteArrayContent(JsonSerializer.SerializeToUtf8Bytes(

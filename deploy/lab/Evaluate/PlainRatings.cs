@@ -27,7 +27,7 @@ internal static class PlainRatings
         }
         catch (SetupException)
         {
-            // A workbook or an archive is not text. Other faults are told when the file is read as a table.
+            // A workbook or an archive is not text. Other faults are reported when the file is read as a table.
             return null;
         }
     }

@@ -141,6 +141,6 @@ internal sealed record ProductVersion
 
     public required Guid EventId { get; init; }
 
-    /// <summary>When its stock was told; null if that is unknown.</summary>
+    /// <summary>When its stock was sent; null if that is unknown.</summary>
     public required DateTimeOffset? StockToldAt { get; init; }
 }

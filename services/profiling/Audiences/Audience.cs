@@ -12,7 +12,7 @@ internal sealed record Audience
 
     public required string Name { get; init; }
 
-    /// <summary>What its members are written to for: only who consented to it is in.</summary>
+    /// <summary>What its members are written to for: only those who consented are in.</summary>
     public required string Purpose { get; init; }
 
     /// <summary>In the language of docs/rules.md.</summary>

@@ -40,7 +40,7 @@ internal sealed record AudienceMember
 {
     public required string CustomerId { get; init; }
 
-    /// <summary>Null for who would come in.</summary>
+    /// <summary>Null for a customer who would come in.</summary>
     public DateTimeOffset? EnteredAt { get; init; }
 
     public string? Country { get; init; }

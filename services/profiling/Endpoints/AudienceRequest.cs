@@ -10,7 +10,7 @@ internal sealed record AudienceRequest
     /// <summary>1–100 characters, unique among audiences that are followed; not needed to try one.</summary>
     public string? Name { get; init; }
 
-    /// <summary>What its members are written to for; only who consented to it is in.</summary>
+    /// <summary>What its members are written to for; only those who consented are in.</summary>
     public string? Purpose { get; init; }
 
     /// <summary>In the language of docs/rules.md, over the fields of <c>GET /v1/audiences/fields</c>.</summary>

@@ -9,7 +9,7 @@ internal sealed record Grouping(string Name, string Sql, Bands? Bands = null)
     private static readonly Bands _ages = new(0, 18, 25, 35, 45, 55, 65);
     private static readonly Bands _orders = new(0, 1, 2, 3, 5, 10);
 
-    /// <summary>All names, in the order in which they are told.</summary>
+    /// <summary>All names, in the order in which they are listed.</summary>
     public static IReadOnlyList<string> Names { get; } =
         ["age", "gender", "country", "region", "city", "segment", "orders", "spent"];
 

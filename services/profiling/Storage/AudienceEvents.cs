@@ -40,27 +40,27 @@ internal static class AudienceEvents
             order by number
             """;
 
-        var told = moves
+        var announced = moves
             .Select(move => (Move: move, Message: move.ToMessage(now)))
             .Where(one => one.Message is not null)
             .Select(one => (one.Move, Message: new OutboxMessage(Guid.CreateVersion7(now), one.Message!)))
             .ToArray();
-        if (told.Length > 0)
+        if (announced.Length > 0)
         {
             await connection.ExecuteAsync(
                 Sql,
                 new
                 {
                     now,
-                    Ids = told.Select(one => one.Message.MessageId).ToArray(),
-                    Audiences = told.Select(one => one.Move.Audience.AudienceId).ToArray(),
-                    Customers = told.Select(one => one.Move.CustomerId).ToArray(),
-                    Kinds = told.Select(one => one.Move.Enters ? Entered : Left).ToArray(),
-                    Bodies = told.Select(one => Encoding.UTF8.GetString(one.Message.Json)).ToArray(),
+                    Ids = announced.Select(one => one.Message.MessageId).ToArray(),
+                    Audiences = announced.Select(one => one.Move.Audience.AudienceId).ToArray(),
+                    Customers = announced.Select(one => one.Move.CustomerId).ToArray(),
+                    Kinds = announced.Select(one => one.Move.Enters ? Entered : Left).ToArray(),
+                    Bodies = announced.Select(one => Encoding.UTF8.GetString(one.Message.Json)).ToArray(),
                 },
                 cancellation);
         }
 
-        return Array.ConvertAll(told, one => one.Message);
+        return Array.ConvertAll(announced, one => one.Message);
     }
 }

@@ -19,7 +19,7 @@ internal sealed class AudienceScan(NpgsqlDataSource database, Outbox outbox, Tim
     /// <summary>Counts whom a condition takes, without saving anything.</summary>
     /// <param name="fields">What the rule was compiled for.</param>
     /// <param name="rule">The condition.</param>
-    /// <param name="purpose">Only who consented to it counts.</param>
+    /// <param name="purpose">Only those who consented to it count.</param>
     /// <param name="hour">The full hour that days are counted to.</param>
     /// <param name="cancellation">Ends the count.</param>
     public async Task<AudienceSize> CountAsync(
@@ -136,8 +136,8 @@ internal sealed class AudienceScan(NpgsqlDataSource database, Outbox outbox, Tim
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await AudienceMembers.MoveAsync(connection, moves, now, cancellation);
-        var told = await AudienceEvents.AddAsync(connection, moves, now, cancellation);
-        await outbox.AddAsync(connection, told, cancellation);
+        var messages = await AudienceEvents.AddAsync(connection, moves, now, cancellation);
+        await outbox.AddAsync(connection, messages, cancellation);
         await transaction.CommitAsync(cancellation);
     }
 }

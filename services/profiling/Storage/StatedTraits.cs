@@ -41,21 +41,21 @@ internal static class StatedTraits
                 from unnest($1, $2, $3, $4) with ordinality as said (customer_id, name, value, at, position)
                 order by customer_id, name, at desc, position desc
             ), newer as (
-                select customer_id, jsonb_object_agg(name, value) as told, jsonb_object_agg(name, at) as times
+                select customer_id, jsonb_object_agg(name, value) as given, jsonb_object_agg(name, at) as times
                 from said join customers using (customer_id)
                 where coalesce((told_at ->> name)::timestamptz <= at, true)
                 group by customer_id
             )
             update customers as c
             set told_at = told_at || times,
-                country = coalesce(told ->> 'country', country),
-                registered_at = coalesce((told ->> 'registered_at')::timestamptz, registered_at),
-                region = case when told ? 'place' then told -> 'place' ->> 'region' else region end,
-                city = case when told ? 'place' then told -> 'place' ->> 'city' else city end,
-                birth_year = coalesce((told ->> 'birth_year')::int, birth_year),
-                gender = coalesce(told ->> 'gender', gender),
+                country = coalesce(given ->> 'country', country),
+                registered_at = coalesce((given ->> 'registered_at')::timestamptz, registered_at),
+                region = case when given ? 'place' then given -> 'place' ->> 'region' else region end,
+                city = case when given ? 'place' then given -> 'place' ->> 'city' else city end,
+                birth_year = coalesce((given ->> 'birth_year')::int, birth_year),
+                gender = coalesce(given ->> 'gender', gender),
                 traits = traits || (
-                    select coalesce(jsonb_object_agg(substr(key, 7), value), '{}') from jsonb_each(told)
+                    select coalesce(jsonb_object_agg(substr(key, 7), value), '{}') from jsonb_each(given)
                     where starts_with(key, 'trait_'))
             from newer
             where c.customer_id = newer.customer_id
@@ -75,7 +75,7 @@ internal static class StatedTraits
     private static void AddNames(NpgsqlBatch batch, string[] names)
     {
         const string Sql = """
-            insert into trait_names (name) select name from unnest($1) as told (name) order by name
+            insert into trait_names (name) select name from unnest($1) as given (name) order by name
             on conflict do nothing
             """;
 

@@ -71,7 +71,7 @@ internal sealed class InteractionsRecordedConsumer(
 
     private static string VisitorOf(Interaction item) => Visitor.Of(item.CustomerId, item.AnonymousId)!;
 
-    // Whoever looks at a cart has what is in it, also if no event told how it got there.
+    // Whoever looks at a cart has what is in it, even if no event said how it got there.
     private static IEnumerable<ProductTouch> ToTouches(Interaction item) => ShowsCart(item)
         ? item.ProductIds!.Select(
             product => new ProductTouch(VisitorOf(item), product, TouchKind.Added, item.OccurredAt))

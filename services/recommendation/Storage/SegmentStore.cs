@@ -18,18 +18,18 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
     // Numbers new segments, notes those of visitors, and tells whose is another one now.
     private const string Assign = """
         insert into segments (name)
-        select distinct name from unnest(@Names) as told (name)
-        where name is not null and not exists (select from segments known where known.name = told.name)
+        select distinct name from unnest(@Names) as given (name)
+        where name is not null and not exists (select from segments known where known.name = given.name)
         on conflict (name) do nothing;
         with before as (
             select visitor, segment from visitor_segments where visitor = any(@Visitors)
         ),
         noted as (
             insert into visitor_segments (visitor, segment, changed_at)
-            select told.visitor, segments.number, @at
-            from unnest(@Visitors, @Names) as told (visitor, name)
-            left join segments on segments.name = told.name
-            order by told.visitor
+            select given.visitor, segments.number, @at
+            from unnest(@Visitors, @Names) as given (visitor, name)
+            left join segments on segments.name = given.name
+            order by given.visitor
             on conflict (visitor) do update set segment = excluded.segment, changed_at = excluded.changed_at
             where visitor_segments.changed_at <= excluded.changed_at
             returning visitor, segment

@@ -4,7 +4,7 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>What a live order took of the stock that the shop told last: a row of table <c>sold_units</c>.</summary>
+/// <summary>What a live order took of the stock that the shop sent last: a row of table <c>sold_units</c>.</summary>
 /// <remarks>Each order costs its own lines, however many came before it: the products keep what is left over.</remarks>
 internal sealed record SoldUnits(string ProductId, string OrderId, int Units, DateTimeOffset PlacedAt)
 {

@@ -191,7 +191,7 @@ internal sealed class VisitorStore
         return new VisitorHistories(ticket, (await results.ReadAsync<VisitorHistory>()).AsList());
     }
 
-    // What a cart held and no longer shows was taken out, also if no event told it.
+    // What a cart held and no longer shows was taken out, even if no event said so.
     private static async Task<IEnumerable<ProductTouch>> ReadMissingAsync(
         NpgsqlConnection connection,
         IReadOnlyCollection<ProductTouch> touches,

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace Ecom.Training.Runs;
 
-/// <summary>What a training process is told and what it reports, in lines of JSON.</summary>
+/// <summary>What a training process is given and what it reports, in lines of JSON.</summary>
 internal static class TrainingDialogue
 {
     /// <summary>Hands a process its task, and listens until it has ended.</summary>

@@ -60,7 +60,7 @@ internal sealed class FraudTest
     /// <summary>Where it begins.</summary>
     public DateTimeOffset Cut => DateTimeOffset.FromUnixTimeMilliseconds(CutMs);
 
-    /// <summary>The payments before it, with the labels that had arrived by its begin.</summary>
+    /// <summary>The payments before it, with the labels that had arrived by its start.</summary>
     public FraudTable Known { get; }
 
     /// <summary>Judges scores of its payments by what is known now.</summary>

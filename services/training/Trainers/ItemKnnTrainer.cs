@@ -4,7 +4,7 @@ using Ecom.Algorithms.Recommendation.Tuning;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Products like those of the history, by who took up both.</summary>
+/// <summary>Products like those of the history, by the people who took up both.</summary>
 internal sealed class ItemKnnTrainer : RecommenderTrainer
 {
     public const string TrainerName = "item-knn";

@@ -214,7 +214,7 @@ internal abstract class RecommenderTrainer : Trainer
         return new HeldOut { Split = split, Cut = cut, Seed = options.Seed, Threads = threads };
     }
 
-    /// <summary>How good a candidate is, in all and for each customer, who come in the same order every time.</summary>
+    /// <summary>How good a candidate is, in all and for each customer; their order is always the same.</summary>
     private sealed record Measured(IReadOnlyDictionary<string, double> Metrics, double[] ByCustomer)
     {
         public ConfidenceInterval GainOver(Measured other, int seed) => Bootstrap.OfMean(

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Ecom.Algorithms.Customers;
 
 /// <summary>An hour in which a customer was in the shop.</summary>
-/// <param name="AtMs">Its begin, milliseconds since 1970.</param>
+/// <param name="AtMs">Its start, milliseconds since 1970.</param>
 /// <param name="KnownMs">When it was known to be theirs: later if they signed in later.</param>
 /// <param name="Views">Products looked at.</param>
 /// <param name="Carts">Products put into the cart.</param>

@@ -4,7 +4,7 @@ namespace Ecom.Algorithms.Fraud;
 /// <remarks>
 /// F. T. Liu, K. M. Ting, Z.-H. Zhou, "Isolation Forest", 2008. Each tree cuts a sample of rows at random values of
 /// random features until each is alone, or to the depth of the sample's binary logarithm; the score is
-/// 2^(−mean path length / expected length): near 1 is an anomaly, 0.5 and less is ordinary. Missing values are told
+/// 2^(−mean path length / expected length): near 1 is an anomaly, 0.5 and less is ordinary. Missing values are marked
 /// by −1, below any feature that counts or measures. Cost of a fit trees × sample × log₂ sample, of a score
 /// trees × log₂ sample. Same rows, same seed: same forest. Immutable and thread-safe.
 /// </remarks>

@@ -32,7 +32,7 @@ public sealed record ProductChanged
     public int? Stock { get; init; }
 
     /// <summary>
-    /// When the shop last told the stock, UTC: a later time is news, even of the same number. Null if that is unknown.
+    /// When the shop last sent the stock, UTC: a later time is news, even of the same number. Null if that is unknown.
     /// </summary>
     public DateTimeOffset? StockToldAt { get; init; }
 

@@ -69,7 +69,7 @@ public sealed record ModelRolledBack
     /// <summary>The version that is champion again.</summary>
     public required int ToVersion { get; init; }
 
-    /// <summary>Why, as stated by who asked.</summary>
+    /// <summary>Why, as stated by whoever asked.</summary>
     public required string Reason { get; init; }
 
     /// <summary>When, UTC.</summary>

@@ -34,13 +34,13 @@ internal sealed partial class SubscriberGate(
             return;
         }
 
-        string? told = null;
+        string? reported = null;
         while (await FindMissingAsync(cancellation) is { } missing)
         {
-            if (told != missing)
+            if (reported != missing)
             {
                 LogWaiting(missing);
-                told = missing;
+                reported = missing;
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(500), clock, cancellation);

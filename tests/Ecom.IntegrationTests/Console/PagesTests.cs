@@ -87,7 +87,7 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
     }
 
     [Fact]
-    public async Task Who_guesses_keys_has_to_wait()
+    public async Task Whoever_guesses_keys_has_to_wait()
     {
         await using var strict = await console.StartAsync(
             new Dictionary<string, string?> { ["Console:LoginsPerMinute"] = "2" });

@@ -27,7 +27,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
     private static readonly string _sample = Path.Combine(Repository.Root, "deploy", "samples", "shop-page");
     private static readonly string _visitor = Path.Combine(Repository.Root, "tests", "libraries", "visitor.html");
 
-    private readonly ConcurrentQueue<string> _told = [];
+    private readonly ConcurrentQueue<string> _reports = [];
     private readonly KeyFile _keys = new KeyFile()
         .With(Key, ["collect", "ingest"], ["http://127.0.0.1:*"])
         .With("server", ["ingest"]);
@@ -78,10 +78,10 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
 
         await using var browser = Browser.Open(new Uri($"{_pages!.Urls.First()}/visitor.html"));
 
-        var told = await Eventually.ReadAsync(
-            () => Task.FromResult(string.Join('\n', _told)),
-            told => told.Contains("bought ", StringComparison.Ordinal));
-        Assert.StartsWith("shown ", told);
+        var reports = await Eventually.ReadAsync(
+            () => Task.FromResult(string.Join('\n', _reports)),
+            reports => reports.Contains("bought ", StringComparison.Ordinal));
+        Assert.StartsWith("shown ", reports);
         // The page sends what it gathered a moment after it shows it.
         string[] wanted =
         [
@@ -127,10 +127,10 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             key = Key,
         }));
         _pages.MapGet("/visitor.html", () => TypedResults.PhysicalFile(_visitor, "text/html"));
-        _pages.MapPost("/told", async (HttpRequest request) =>
+        _pages.MapPost("/report", async (HttpRequest request) =>
         {
             using var reader = new StreamReader(request.Body);
-            _told.Enqueue(await reader.ReadToEndAsync());
+            _reports.Enqueue(await reader.ReadToEndAsync());
         });
         await _pages.StartAsync();
     }

@@ -235,7 +235,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     }
 
     [Fact]
-    public async Task Who_shared_a_browser_with_an_erased_customer_keeps_what_is_theirs()
+    public async Task Whoever_shared_a_browser_with_an_erased_customer_keeps_what_is_theirs()
     {
         await PublishAsync(ShopMessages.Identified(_now.AddDays(-3), "c11", "a11"));
         await PublishAsync(ShopMessages.Identified(_now.AddDays(-2), "c11b", "a11"));
@@ -313,7 +313,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     }
 
     [Fact]
-    public async Task Many_entities_are_read_in_their_order_and_wrong_questions_are_told()
+    public async Task Many_entities_are_read_in_their_order_and_wrong_questions_are_refused()
     {
         var read = await _client.PostAsJsonAsync("/v1/features/read", new
         {
@@ -341,7 +341,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     }
 
     [Fact]
-    public async Task Definitions_freshness_and_statistics_are_told()
+    public async Task Definitions_freshness_and_statistics_are_shown()
     {
         await PublishAsync(ShopMessages.Viewed(_now.AddMinutes(-1), "c10", "p1"));
         await WaitForAsync("customer", "c10", "customer_views_1h", 1);

@@ -110,7 +110,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
 
     private Task<string?> EpochAsync() => Eventually.ReadAsync(Epochs.TryReadAsync, epoch => epoch is not null);
 
-    // Returns when every primary is told a further one.
+    // Returns when every primary is given a further one.
     private async Task PositionsAsync()
     {
         var last = await ScalarAsync("select last_value from positions");

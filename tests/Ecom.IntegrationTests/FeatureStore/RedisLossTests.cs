@@ -269,7 +269,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
             : null;
     }
 
-    // Returns when Redis is told a further one: all that was recorded before this was called may lie below it.
+    // Returns when Redis is given a further one: all that was recorded before this was called may lie below it.
     private async Task PositionAsync()
     {
         var last = await ScalarAsync("select last_value from positions");

@@ -61,7 +61,7 @@ public sealed class OrderlyRedisTests(Backends backends) : IClassFixture<Backend
 
     // Whoever stops the system must get past it.
     [Fact]
-    public async Task A_server_that_cannot_write_or_is_gone_is_told_and_no_obstacle()
+    public async Task A_server_that_cannot_write_or_is_gone_is_reported_and_no_obstacle()
     {
         var redis = await backends.StartOwnRedisAsync();
         var orderly = new OrderlyRedis(redis.Configuration);

@@ -32,7 +32,7 @@ public sealed class ClientTests(IngestionFixture ingestion) : IClassFixture<Inge
     }
 
     [Fact]
-    public async Task A_wrong_key_is_told()
+    public async Task A_wrong_key_is_reported()
     {
         using var http = ingestion.Service.CreateClient("none-such");
 

@@ -135,7 +135,7 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
     }
 
     [Fact]
-    public async Task The_stock_of_a_product_is_told_alone()
+    public async Task The_stock_of_a_product_is_sent_alone()
     {
         const string Mug = """
             {"name":"Mug","brand":"Lumen","price":5,"cost":2,"stock":9,"attributes":{"colour":"red"},"active":false}
@@ -148,27 +148,27 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
 
         Assert.Equal("name_missing", unknown.Body.GetProperty("reason").GetString());
         Assert.Equal(("accepted", "duplicate"), (Status(changed), Status(same)));
-        var told = await ProductAsync("stocked");
-        Assert.Equal((2, "Mug", "Lumen", 3, false), (told.Version, told.Name, told.Brand, told.Stock, told.Active));
-        Assert.Equal((500, 200, "red"), (told.Price!.BaseAmount, told.Cost!.Amount, told.Attributes!["colour"]));
+        var mug = await ProductAsync("stocked");
+        Assert.Equal((2, "Mug", "Lumen", 3, false), (mug.Version, mug.Name, mug.Brand, mug.Stock, mug.Active));
+        Assert.Equal((500, 200, "red"), (mug.Price!.BaseAmount, mug.Cost!.Amount, mug.Attributes!["colour"]));
     }
 
     [Fact]
-    public async Task Stock_is_told_again_by_the_same_number_but_not_by_another_price()
+    public async Task Stock_is_renewed_by_the_same_number_but_not_by_another_price()
     {
         const string Mug = """{"name":"Mug","price":5,"stock":9}""";
-        async Task<DateTimeOffset?> ToldByAsync(string json)
+        async Task<DateTimeOffset?> StockTimeAfterAsync(string json)
         {
             Assert.Equal("accepted", Status(await PutAsync("restocked", json)));
             return (await ProductAsync("restocked")).StockToldAt;
         }
 
-        var first = await ToldByAsync(Mug);
-        var priced = await ToldByAsync("""{"price":6}""");
-        var whole = await ToldByAsync(Mug);
-        var alone = await ToldByAsync("""{"stock":9}""");
-        var again = await ToldByAsync(Mug);
-        var both = await ToldByAsync("""{"price":7,"stock":9}""");
+        var first = await StockTimeAfterAsync(Mug);
+        var priced = await StockTimeAfterAsync("""{"price":6}""");
+        var whole = await StockTimeAfterAsync(Mug);
+        var alone = await StockTimeAfterAsync("""{"stock":9}""");
+        var again = await StockTimeAfterAsync(Mug);
+        var both = await StockTimeAfterAsync("""{"price":7,"stock":9}""");
 
         Assert.NotNull(first);
         Assert.Equal((first, first), (priced, whole));
@@ -184,8 +184,8 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
         var unnamed = await PutAsync("merged-new", """{"merge":true,"price":5}""");
 
         Assert.Equal(("accepted", "accepted"), (Status(changed), Status(unnamed)));
-        var told = await ProductAsync("merged");
-        Assert.Equal(("Cup", "Lumen", 500, null), (told.Name, told.Brand, told.Price!.BaseAmount, told.Stock));
+        var cup = await ProductAsync("merged");
+        Assert.Equal(("Cup", "Lumen", 500, null), (cup.Name, cup.Brand, cup.Price!.BaseAmount, cup.Stock));
         Assert.Equal("merged-new", (await ProductAsync("merged-new")).Name);
     }
 

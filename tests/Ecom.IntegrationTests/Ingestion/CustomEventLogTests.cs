@@ -36,7 +36,7 @@ public sealed class CustomEventLogTests(IngestionFixture ingestion) : IClassFixt
     }
 
     [Fact]
-    public async Task Who_reads_the_log_gets_them_only_if_asked_for()
+    public async Task Whoever_reads_the_log_gets_them_only_if_asked_for()
     {
         await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
             Custom("log-1", "Chat Opened", "log-customer", "{}"), IngestionFixture.View("log-2", "log-customer")));

@@ -72,7 +72,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
             await ingestion.ColumnAsync("""
                 select concat_ws(' ', kind, coalesce(content->>'productId', ''),
                                  coalesce(content->'source'->>'sessionId', ''), coalesce(content->>'pagePath', ''))
-                from (select *, body::jsonb as content from events where anonymous_id = 'g-3') as told order by position
+                from (select *, body::jsonb as content from events where anonymous_id = 'g-3') as sent order by position
                 """));
     }
 
@@ -159,7 +159,7 @@ public sealed class FormatTests(IngestionFixture ingestion) : IClassFixture<Inge
     }
 
     [Fact]
-    public async Task What_is_no_cloud_event_is_told_where_to_go()
+    public async Task What_is_not_a_cloud_event_is_refused_with_the_right_address()
     {
         var reply = await new SentRequest("/v1/events", IngestionFixture.View("lost")) { User = Key }
             .ToAsync(ingestion.Service);

@@ -67,7 +67,7 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
 
     [Theory]
     [MemberData(nameof(Libraries))]
-    public async Task A_library_is_told_200_and_its_event_arrives_once(string messageId, SentRequest request)
+    public async Task A_library_gets_200_and_its_event_arrives_once(string messageId, SentRequest request)
     {
         Assert.Equal(200, (await request.ToAsync(ingestion.Service)).Status);
         Assert.Equal(200, (await request.ToAsync(ingestion.Service)).Status);
@@ -76,7 +76,7 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
-    public async Task Who_gives_the_key_in_a_header_as_ever_is_told_202_as_ever()
+    public async Task A_key_in_a_header_still_gets_202()
     {
         var batch = new SentRequest("/v1/batch", Batch("ever", withKey: true)) { User = Key };
         var compressed = new SentRequest("/v1/track", IngestionFixture.View("ever-2"))

@@ -31,7 +31,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
         .With("browser", ["collect"], ["http://127.0.0.1:*"])
         .With("server", ["ingest"]);
 
-    private readonly ConcurrentQueue<string> _told = [];
+    private readonly ConcurrentQueue<string> _reports = [];
     private ServiceHost _service = null!;
     private NpgsqlDataSource _database = null!;
     private WebApplication _pages = null!;
@@ -44,10 +44,10 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
         _pages = builder.Build();
         _pages.Urls.Add("http://127.0.0.1:0");
         _pages.UseStaticFiles(new StaticFileOptions { FileProvider = new PhysicalFileProvider(_folder) });
-        _pages.MapPost("/told", async (HttpRequest request) =>
+        _pages.MapPost("/report", async (HttpRequest request) =>
         {
             using var reader = new StreamReader(request.Body);
-            _told.Enqueue(await reader.ReadToEndAsync());
+            _reports.Enqueue(await reader.ReadToEndAsync());
         });
         await _pages.StartAsync();
     }
@@ -65,12 +65,12 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
     {
         var start = new ProcessStartInfo("node", [Path.Combine(_folder, "segment.js"), Address, "server"]);
 
-        var told = (await ExternalCommand.TryRunAsync(start, _ => { }, default)).Output.Trim().Split('\n');
+        var reports = (await ExternalCommand.TryRunAsync(start, _ => { }, default)).Output.Trim().Split('\n');
 
-        var sent = Reported("sent", told);
+        var sent = Reported("sent", reports);
         Assert.Equal(_spec.Order(), sent.Select(one => one.Name).Order());
         await AssertLogHoldsAsync(sent);
-        Assert.Equal(["failed [422] Unprocessable Entity", "failed [401] Unauthorized"], told[_spec.Length..]);
+        Assert.Equal(["failed [422] Unprocessable Entity", "failed [401] Unauthorized"], reports[_spec.Length..]);
     }
 
     [Fact]
@@ -78,13 +78,13 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
     {
         await using var browser = Open("segment.html");
 
-        var told = await ToldAsync(_spec.Length + 2);
+        var reports = await ReportsAsync(_spec.Length + 2);
 
-        var sent = Reported("sent", told);
+        var sent = Reported("sent", reports);
         Assert.Equal(
             _spec.Except(_ofServers).Concat(["identify", "page"]).Order(), sent.Select(one => one.Name).Order());
         await AssertLogHoldsAsync(sent);
-        Assert.Equal(_ofServers, Reported("failed", told).Select(one => one.Name).Order());
+        Assert.Equal(_ofServers, Reported("failed", reports).Select(one => one.Name).Order());
         Assert.Empty(await ReadAsync("select customer_id from identities"));
     }
 
@@ -102,9 +102,9 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
         await Eventually.ReadAsync(
             async () => (await ReadAsync("select kind from events union all select kind from rejections")).Count(),
             judged => judged >= calls);
-        var told = await ToldAsync(calls + failures);
+        var reports = await ReportsAsync(calls + failures);
 
-        var taken = Reported("sent", told);
+        var taken = Reported("sent", reports);
         var refused = taken.Where(one => _ofServers.Contains(one.Name)).ToArray();
         Assert.Equal(_spec.Append("page").Order(), taken.Select(one => one.Name).Order());
         await AssertLogHoldsAsync(taken.Except(refused));
@@ -114,7 +114,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
         Assert.Equal(
             refused.Select(one => $"{one.MessageId} public_key").Order(),
             (await ReadAsync("select message_id || ' ' || reason from rejections")).Order());
-        var errors = told.Where(one => one.StartsWith("error ", StringComparison.Ordinal)).ToArray();
+        var errors = reports.Where(one => one.StartsWith("error ", StringComparison.Ordinal)).ToArray();
         Assert.Equal(failures, errors.Length);
         Assert.All(errors, error => Assert.Contains("status 422", error, StringComparison.Ordinal));
         Assert.All(refused.Take(failures), one =>
@@ -122,14 +122,14 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
     }
 
     // Scripts tell of each event in one line: what the library reported, the message id, and the name.
-    private static (string MessageId, string Name)[] Reported(string outcome, string[] told) =>
-        [.. told.Select(line => line.Split(' ', 3)).Where(one => one[0] == outcome).Select(one => (one[1], one[2]))];
+    private static (string MessageId, string Name)[] Reported(string outcome, string[] reports) =>
+        [.. reports.Select(line => line.Split(' ', 3)).Where(one => one[0] == outcome).Select(one => (one[1], one[2]))];
 
     private async Task AssertLogHoldsAsync(IEnumerable<(string MessageId, string Name)> sent) => Assert.Equal(
         sent.Select(one => one.MessageId).Order(), (await ReadAsync("select message_id from events")).Order());
 
-    private Task<string[]> ToldAsync(int lines) =>
-        Eventually.ReadAsync(() => Task.FromResult(_told.ToArray()), told => told.Length >= lines);
+    private Task<string[]> ReportsAsync(int lines) =>
+        Eventually.ReadAsync(() => Task.FromResult(_reports.ToArray()), reports => reports.Length >= lines);
 
     private string Address => _service.Address.GetLeftPart(UriPartial.Authority);
 

@@ -73,8 +73,8 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
 
         var first = await ingestion.SendAsync(
             "/v1/batch",
-            IngestionFixture.Batch(EventWith("1", "told-1"), EventWith("2", "told-1"), EventWith("3", "told-2")));
-        var later = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(EventWith("4", "told-1")));
+            IngestionFixture.Batch(EventWith("1", "sent-1"), EventWith("2", "sent-1"), EventWith("3", "sent-2")));
+        var later = await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(EventWith("4", "sent-1")));
 
         Assert.Equal(["accepted", "duplicate", "accepted"], Enumerable.Range(0, 3).Select(first.StatusOf));
         Assert.Equal("duplicate", later.StatusOf(0));
@@ -184,7 +184,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     }
 
     [Fact]
-    public async Task A_link_is_told_once()
+    public async Task A_link_is_published_once()
     {
         string Both(string id) =>
             $$"""{"type":"page","messageId":"{{id}}","userId":"linked","anonymousId":"browser-1"}""";

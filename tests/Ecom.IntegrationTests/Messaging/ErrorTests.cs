@@ -81,7 +81,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task Discarding_needs_a_reason_and_is_told_of_afterwards()
+    public async Task Discarding_needs_a_reason_and_is_listed_afterwards()
     {
         await Service.PublishAsync("unwanted");
         await Service.PublishAsync("unwanted too");

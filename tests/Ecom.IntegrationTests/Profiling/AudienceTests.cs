@@ -17,7 +17,7 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
     protected override TimeProvider Clock => _clock;
 
     [Fact]
-    public async Task Who_does_nothing_for_60_days_enters_once_by_the_clock_also_after_the_service_was_down()
+    public async Task Whoever_does_nothing_for_60_days_enters_once_by_the_clock_also_after_the_service_was_down()
     {
         var now = DateTimeOffset.UtcNow;
         await PublishAsync(Consenting("ann", now.AddDays(-70)));
@@ -45,7 +45,7 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
     }
 
     [Fact]
-    public async Task Only_who_consents_is_in_and_an_erasure_takes_out_without_a_word()
+    public async Task Only_whoever_consents_is_in_and_an_erasure_takes_out_without_a_word()
     {
         var now = DateTimeOffset.UtcNow;
         await PublishAsync(Consenting("=cmd", now) with { City = "Brest, \"F\"" });

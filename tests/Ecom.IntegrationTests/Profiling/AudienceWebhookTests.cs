@@ -18,7 +18,7 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
     private readonly ConcurrentQueue<Received> _received = [];
 
     [Fact]
-    public async Task A_receiver_is_told_signed_who_comes_into_its_audience_and_why()
+    public async Task A_receiver_gets_a_signed_message_of_who_comes_into_its_audience_and_why()
     {
         await using var receiver = WebApplication.CreateSlimBuilder().Build();
         receiver.Urls.Add("http://127.0.0.1:0");
@@ -44,24 +44,24 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
         {
             Consents = [new Consent { Purpose = "marketing", Granted = true, At = now }],
         });
-        var told = await Eventually.ReadAsync(
+        var call = await Eventually.ReadAsync(
             () => Task.FromResult(_received.ElementAtOrDefault(1)), one => one is not null);
-        var body = JsonDocument.Parse(told!.Body).RootElement;
+        var body = JsonDocument.Parse(call!.Body).RootElement;
         var data = body.GetProperty("data");
         Assert.Equal(
             ("audience.entered", french, "ann", "consent"),
-            (told.Kind, data.GetProperty("audienceId").GetGuid(), data.GetProperty("customerId").GetString(),
+            (call.Kind, data.GetProperty("audienceId").GetGuid(), data.GetProperty("customerId").GetString(),
                 data.GetProperty("cause").GetString()));
-        var seconds = long.Parse(told.Signature.Split(',')[0][2..], System.Globalization.CultureInfo.InvariantCulture);
+        var seconds = long.Parse(call.Signature.Split(',')[0][2..], System.Globalization.CultureInfo.InvariantCulture);
         Assert.Equal(
-            told.Signature, WebhookSignature.Of([secret], DateTimeOffset.FromUnixTimeSeconds(seconds), told.Body));
+            call.Signature, WebhookSignature.Of([secret], DateTimeOffset.FromUnixTimeSeconds(seconds), call.Body));
         await Eventually.BeTrueAsync(() => Task.FromResult(Moves.Count == 2));
 
         // The other audience is none of this receiver's business; a replay by time comes under the old id.
         await Eventually.BeTrueAsync(async () => await CountAsync("webhook_deliveries where state = 'delivered'") == 1);
         Assert.Equal(0, await ReplayAsync(new { since = now.AddHours(1), delivered = true }));
         Assert.Equal(1, await ReplayAsync(new { since = now.AddHours(-1), until = now.AddHours(1), delivered = true }));
-        await Eventually.BeTrueAsync(() => Task.FromResult(_received.Count(one => one.Delivery == told.Delivery) == 2));
+        await Eventually.BeTrueAsync(() => Task.FromResult(_received.Count(one => one.Delivery == call.Delivery) == 2));
 
         await PublishAsync(Erased("ann", now));
         await Eventually.BeTrueAsync(async () => await CountAsync("audience_events") == 0);

@@ -14,7 +14,7 @@ public sealed class ForgottenTests(Backends backends) : ProfilingFixture(backend
     private const string Purpose = "marketing";
 
     [Fact]
-    public async Task After_erasure_and_withdrawn_consent_a_customer_is_out_of_all_that_is_told()
+    public async Task After_erasure_and_withdrawn_consent_a_customer_is_out_of_every_answer()
     {
         var now = DateTimeOffset.UtcNow;
         using var client = Service.CreateClient("admin");
@@ -31,7 +31,7 @@ public sealed class ForgottenTests(Backends backends) : ProfilingFixture(backend
         await SaveAsync(client, "Soon", "buys_30_days >= 0");
         foreach (var customer in new[] { "ann-7", "bob-7", "eve-7" })
         {
-            await Eventually.BeTrueAsync(async () => await ToldOfAsync(client, customer) == 5);
+            await Eventually.BeTrueAsync(async () => await MentionsOfAsync(client, customer) == 5);
         }
 
         await PublishAsync(Says("ann-7", Purpose, false, now));
@@ -39,9 +39,9 @@ public sealed class ForgottenTests(Backends backends) : ProfilingFixture(backend
         await PublishAsync(Erased("eve-7", now));
 
         // Ann is contacted no more; Bob and Eve are in no list or report.
-        await Eventually.BeTrueAsync(async () => await ToldOfAsync(client, "ann-7") == 1);
-        await Eventually.BeTrueAsync(async () => await ToldOfAsync(client, "bob-7") == 0);
-        await Eventually.BeTrueAsync(async () => await ToldOfAsync(client, "eve-7") == 0);
+        await Eventually.BeTrueAsync(async () => await MentionsOfAsync(client, "ann-7") == 1);
+        await Eventually.BeTrueAsync(async () => await MentionsOfAsync(client, "bob-7") == 0);
+        await Eventually.BeTrueAsync(async () => await MentionsOfAsync(client, "eve-7") == 0);
         await SettleAsync();
         var segments = await client.GetFromJsonAsync<JsonElement>("/v1/reports/segments");
         Assert.Equal(1, segments[0].GetProperty("customers").GetInt32());
@@ -52,22 +52,22 @@ public sealed class ForgottenTests(Backends backends) : ProfilingFixture(backend
     }
 
     // Members and exports of two audiences, and the list of predictions.
-    private static async Task<int> ToldOfAsync(HttpClient client, string customer)
+    private static async Task<int> MentionsOfAsync(HttpClient client, string customer)
     {
         var audiences = await client.GetFromJsonAsync<JsonElement>("/v1/audiences");
-        var told = 0;
+        var mentions = 0;
         foreach (var audience in audiences.GetProperty("items").EnumerateArray())
         {
             var path = $"/v1/audiences/{audience.GetProperty("audienceId").GetString()}";
             foreach (var list in new[] { "members", "export" })
             {
                 var members = await client.GetStringAsync($"{path}/{list}");
-                told += members.Contains(customer, StringComparison.Ordinal) ? 1 : 0;
+                mentions += members.Contains(customer, StringComparison.Ordinal) ? 1 : 0;
             }
         }
 
         var predictions = await client.GetStringAsync("/v1/predictions");
-        return told + (predictions.Contains(customer, StringComparison.Ordinal) ? 1 : 0);
+        return mentions + (predictions.Contains(customer, StringComparison.Ordinal) ? 1 : 0);
     }
 
     private static CustomerIdentified Says(string customer, string purpose, bool granted, DateTimeOffset at) =>

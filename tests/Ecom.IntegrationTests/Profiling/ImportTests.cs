@@ -16,7 +16,7 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
         var history = Enumerable.Range(0, Customers).SelectMany(DoingsOf).ToArray();
         new Random(3).Shuffle(history);
-        await Task.WhenAll(history.Concat(history[..50]).Select(told => PublishAsync(told.Message, told.Id)));
+        await Task.WhenAll(history.Concat(history[..50]).Select(sent => PublishAsync(sent.Message, sent.Id)));
 
         for (var customer = 0; customer < Customers; customer++)
         {

@@ -41,8 +41,8 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
         await Eventually.BeTrueAsync(async () =>
         {
             var profile = JsonDocument.Parse((await ReadAsync("/v1/customers/c13/profile")).Text).RootElement;
-            return profile.GetProperty("predictions") is { ValueKind: JsonValueKind.Object } told
-                && told.GetProperty("active").GetDouble() > 2 * gone.Active;
+            return profile.GetProperty("predictions") is { ValueKind: JsonValueKind.Object } predicted
+                && predicted.GetProperty("active").GetDouble() > 2 * gone.Active;
         });
 
         async Task<(HttpStatusCode Status, string Text)> ReadAsync(string path)

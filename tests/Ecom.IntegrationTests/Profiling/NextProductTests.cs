@@ -20,7 +20,7 @@ public sealed class NextProductTests(Backends backends) : ProfilingFixture(backe
     public async Task Profiles_and_exported_audiences_say_what_to_offer_next()
     {
         var recommendation = _recommendation!;
-        await recommendation.TellCatalogueAsync(
+        await recommendation.SendCatalogueAsync(
             RecommendationHost.Product("tea"), RecommendationHost.Product("cup"));
         await recommendation.PublishAsync(RecommendationHost.Order("ann", null, Now, ("tea", 1)));
         await recommendation.AskAsync(

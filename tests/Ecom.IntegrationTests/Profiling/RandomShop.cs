@@ -36,8 +36,8 @@ internal sealed class RandomShop(Random random, DateTimeOffset now)
     /// <summary>Fields of a customer by name: a number, a text, or null.</summary>
     public IReadOnlyDictionary<string, object?> Facts(string customer, DateTimeOffset hour)
     {
-        var told = All<CustomerIdentified>().Where(said => said.CustomerId == customer).ToArray();
-        var browsers = told.Select(said => said.AnonymousId).OfType<string>().ToHashSet();
+        var traits = All<CustomerIdentified>().Where(said => said.CustomerId == customer).ToArray();
+        var browsers = traits.Select(said => said.AnonymousId).OfType<string>().ToHashSet();
         bool Own(string? id, string? browser) => id == customer || (id is null && browsers.Contains(browser ?? ""));
         double? Days(DateTimeOffset? at) => at is null ? null : Math.Max(0, (hour - at.Value).Days);
 
@@ -51,7 +51,7 @@ internal sealed class RandomShop(Random random, DateTimeOffset now)
             .Where(visit => Own(visit.CustomerId, visit.AnonymousId)).ToArray();
         DateTimeOffset? seen = visits.Length == 0 ? null : visits.Max(visit => visit.OccurredAt);
         DateTimeOffset? ordered = orders.Length == 0 ? null : orders.Max(order => order.PlacedAt);
-        var level = told.Select(said => said.Traits.GetValueOrDefault("level")).OfType<string>().FirstOrDefault();
+        var level = traits.Select(said => said.Traits.GetValueOrDefault("level")).OfType<string>().FirstOrDefault();
         return new Dictionary<string, object?>
         {
             ["orders"] = (double)orders.Length,
@@ -61,9 +61,9 @@ internal sealed class RandomShop(Random random, DateTimeOffset now)
             ["days_since_order"] = Days(ordered),
             ["days_since_visit"] = Days(seen),
             ["days_inactive"] = Days(new[] { seen, ordered }.Max()),
-            ["birth_year"] = (double?)told.Select(said => said.BirthYear).FirstOrDefault(year => year is not null),
-            ["country"] = told.Select(said => said.Country).FirstOrDefault(text => text is not null),
-            ["gender"] = told.Select(said => said.Gender).FirstOrDefault(text => text is not null),
+            ["birth_year"] = (double?)traits.Select(said => said.BirthYear).FirstOrDefault(year => year is not null),
+            ["country"] = traits.Select(said => said.Country).FirstOrDefault(text => text is not null),
+            ["gender"] = traits.Select(said => said.Gender).FirstOrDefault(text => text is not null),
             ["trait_level"] = level,
             ["number_level"] = double.TryParse(level, out var number) ? number : null,
         };

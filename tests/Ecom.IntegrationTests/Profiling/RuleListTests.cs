@@ -18,7 +18,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
     private const long Much = 900;
 
     [Fact]
-    public async Task A_segments_rules_are_counted_in_its_baskets_and_who_withdrew_is_in_none()
+    public async Task A_segments_rules_are_counted_in_its_baskets_and_whoever_withdrew_is_in_none()
     {
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
 

@@ -34,9 +34,9 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
         await ReadProfileAsync("bob", p => p is { Segment: "Champions", SegmentVersion: 1 });
 
         // A promotion raises no events; only services that keep a copy are informed.
-        string[] told = ["ann 1 Loyal", "bob 1 Champions", "ann 2 New", "bob 2 Lost", "ann 1 Loyal", "bob 1 Champions"];
-        await Eventually.BeTrueAsync(() => Task.FromResult(Assigned.Sum(one => one.Customers.Count) == told.Length));
-        Assert.Equal(told.Order(), Assigned
+        string[] all = ["ann 1 Loyal", "bob 1 Champions", "ann 2 New", "bob 2 Lost", "ann 1 Loyal", "bob 1 Champions"];
+        await Eventually.BeTrueAsync(() => Task.FromResult(Assigned.Sum(one => one.Customers.Count) == all.Length));
+        Assert.Equal(all.Order(), Assigned
             .SelectMany(message => message.Customers.Select(one =>
                 $"{one.CustomerId} {message.ModelVersion} {one.Segment}"))
             .Order());
@@ -109,7 +109,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task Who_sent_everything_back_is_assigned_by_what_was_kept()
+    public async Task Whoever_sent_everything_back_is_assigned_by_what_was_kept()
     {
         await PromoteAsync(1, ("Lost", 0), ("Champions", 90_000));
         await PublishAsync(Order("o1", "ann", Now, pounds: 900));
@@ -128,7 +128,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task Who_has_no_order_left_or_objects_is_in_no_segment()
+    public async Task Whoever_has_no_order_left_or_objects_is_in_no_segment()
     {
         string[] customers = ["ann", "bob", "eve"];
         foreach (var customer in customers)

@@ -13,8 +13,8 @@ public sealed class TraitTests(Backends backends) : ProfilingFixture(backends)
     [Fact]
     public async Task A_profile_has_the_traits_and_the_newest_consent_and_an_erasure_takes_them()
     {
-        var told = Identified("ann", "FR", Now);
-        await PublishAsync(told with
+        var identified = Identified("ann", "FR", Now);
+        await PublishAsync(identified with
         {
             BirthYear = 1985,
             Gender = "female",
@@ -24,7 +24,7 @@ public sealed class TraitTests(Backends backends) : ProfilingFixture(backends)
             Traits = new Dictionary<string, string> { ["level"] = "gold" },
         });
         await ReadAsync("ann", profile => profile.GetProperty("consents").GetArrayLength() == 1);
-        await PublishAsync(told with
+        await PublishAsync(identified with
         {
             City = "Rennes",
             Consents = [Say(granted: true, Now.AddSeconds(-1)), Say(granted: true, Now)],

@@ -62,7 +62,7 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
     {
         await using var host = await RecommendationHost.StartAsync(
             backends, null, ("Recommendation:TogetherInterval", "00:00:01"));
-        await host.TellCatalogueAsync(Product("a"), Product("b"), Product("c"));
+        await host.SendCatalogueAsync(Product("a"), Product("b"), Product("c"));
         await using var connection = await host.ConnectAsync();
         (string, long)[] many = [.. Enumerable.Range(0, 199).Select(number => ($"p{number}", 1L)), ("a", 1)];
         await OrderAsync(host, connection, baskets: 1, [.. many, ("b", 1)]);
@@ -106,7 +106,7 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
     {
         var host = await RecommendationHost.StartAsync(
             backends, null, ("Recommendation:TogetherInterval", "00:00:01"));
-        await host.TellCatalogueAsync(
+        await host.SendCatalogueAsync(
             Product("a") with { Name = "Product \"a\"" }, Product("b"), Product("c"), Product("d"));
         var now = DateTimeOffset.UtcNow;
         OrderPlaced[] orders =

@@ -152,7 +152,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
 
         fault.Hangs = false;
 
-        // A client that is told to retry later does so, unless the machine stands still for that long.
+        // A client that is asked to retry later does so, unless the machine stands still for that long.
         await Eventually.BeTrueAsync(async () =>
         {
             fault.IsBusy = true;
@@ -190,7 +190,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
     private async Task<RecommendationHost> StartWithProductsAsync()
     {
         var host = await RecommendationHost.StartAsync(backends);
-        await host.TellCatalogueAsync(
+        await host.SendCatalogueAsync(
             Red("p1", "Acme", "Home", 5),
             Red("p 2", "Acme", "Home", 5),
             Red("p&3", "Acme", "Home", 5),

@@ -71,7 +71,7 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
     {
         var shop = await RecommendationHost.StartAsync(
             backends, new SetClock(_now), ("Recommendation:SamplesPerSecond", "0"));
-        await shop.TellCatalogueAsync(RecommendationHost.Product("p"), RecommendationHost.Product("t"));
+        await shop.SendCatalogueAsync(RecommendationHost.Product("p"), RecommendationHost.Product("t"));
         return shop;
     }
 

@@ -211,7 +211,7 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
     private async Task<RecommendationHost> StartAsync(SetClock clock)
     {
         var shop = await RecommendationHost.StartAsync(backends, clock);
-        await shop.TellCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));
+        await shop.SendCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));
         return shop;
     }
 

@@ -42,7 +42,7 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
     }
 
     [Fact]
-    public async Task A_bought_product_is_told_to_be_bought()
+    public async Task A_bought_product_is_explained_as_bought()
     {
         await using var shop = await StartAsync();
         await shop.PublishAsync(Order("ann", null, _now, ("a", 1)));
@@ -96,7 +96,7 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
     private async Task<RecommendationHost> StartAsync()
     {
         var shop = await RecommendationHost.StartAsync(backends, new SetClock(_now));
-        await shop.TellCatalogueAsync(
+        await shop.SendCatalogueAsync(
             Product("a", "Acme"), Product("b", "Acme"), Product("c", "Bold"), Product("d", "Bold"));
         await shop.AskAsync("placement=home&count=4", answer => answer.Products.SequenceEqual(["a", "b", "c", "d"]));
         return shop;

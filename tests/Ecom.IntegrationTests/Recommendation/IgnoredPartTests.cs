@@ -14,7 +14,7 @@ public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends
     public async Task What_changes_nothing_is_named_and_a_strict_question_is_refused_for_unknown_parameters()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
-        await host.TellCatalogueAsync(
+        await host.SendCatalogueAsync(
             Product("a", brand: "Acme", category: "Home / Lights", price: 5),
             Product("b", brand: "Bolt"),
             Product("c"));
@@ -42,7 +42,7 @@ public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends
             ("/v1/products/a/similar?strict=true&", "Known are count, strict, writeKey."),
         ];
         await using var host = await RecommendationHost.StartAsync(backends);
-        await host.TellCatalogueAsync(Product("a", brand: "Acme"));
+        await host.SendCatalogueAsync(Product("a", brand: "Acme"));
         var longName = new string('x', 150);
 
         foreach (var (path, known) in cases)

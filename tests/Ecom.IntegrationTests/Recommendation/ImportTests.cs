@@ -77,7 +77,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
     {
         var host = await RecommendationHost.StartAsync(
             backends, settings: ("Recommendation:ImportPause", pause));
-        await host.TellCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
+        await host.SendCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
         return host;
     }
 

@@ -18,7 +18,7 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
     public async Task Clicks_carts_and_orders_count_once_for_the_answer_that_led_to_them()
     {
         await using var shop = await StartAsync();
-        await shop.TellCatalogueAsync(
+        await shop.SendCatalogueAsync(
             RecommendationHost.Product("a"), RecommendationHost.Product("b"), RecommendationHost.Product("c"));
         var answer = await shop.AskAsync("placement=home&anonymousId=v&count=2");
         var product = answer.Products[0];
@@ -57,7 +57,7 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
     public async Task A_cancelled_order_is_no_outcome_whichever_message_comes_first()
     {
         await using var shop = await StartAsync();
-        await shop.TellCatalogueAsync(RecommendationHost.Product("a"));
+        await shop.SendCatalogueAsync(RecommendationHost.Product("a"));
         var answer = await shop.AskAsync("placement=home&anonymousId=v&count=1");
         await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", answer, _now));
         var (kept, undone, late) = (Buy(7), Buy(20), Buy(300));
@@ -90,7 +90,7 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
     public async Task An_order_outside_the_window_of_another_visitor_or_without_reaction_counts_for_no_answer()
     {
         await using var shop = await StartAsync();
-        await shop.TellCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));
+        await shop.SendCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));
         var answer = await shop.AskAsync("placement=home&anonymousId=v&count=2");
         await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", answer, _now));
         await shop.PublishAsync(RecommendationHost.Order(null, "v", _now.AddDays(8), ("a", 1)));
@@ -110,7 +110,7 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
     public async Task Nothing_of_an_erased_customer_stays_and_late_events_bring_nothing_back()
     {
         await using var shop = await StartAsync();
-        await shop.TellCatalogueAsync(RecommendationHost.Product("a"));
+        await shop.SendCatalogueAsync(RecommendationHost.Product("a"));
         var answer = await shop.AskAsync("placement=home&anonymousId=v&count=1");
         await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", answer, _now));
         await shop.PublishAsync(RecommendationHost.Order("ann", "v", _now.AddMinutes(1), ("a", 1)));

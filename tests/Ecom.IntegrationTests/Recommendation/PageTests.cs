@@ -17,7 +17,7 @@ public sealed class PageTests(Backends backends) : IClassFixture<Backends>
     {
         using var keys = Keys();
         await using var host = await RecommendationHost.StartAsync(backends, null, ("Keys:Path", keys.Path));
-        await host.TellCatalogueAsync(Product("a"), Product("b"));
+        await host.SendCatalogueAsync(Product("a"), Product("b"));
 
         using var own = await AskAsync(host, "https://shop.example", "customerId=ann&anonymousId=x");
         using var similar = await AskAsync(host, "https://shop.example", "", "/v1/products/a/similar");
@@ -35,11 +35,11 @@ public sealed class PageTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Who_knows_the_id_of_a_customer_does_not_see_what_that_customer_looked_at()
+    public async Task Whoever_knows_the_id_of_a_customer_does_not_see_what_that_customer_looked_at()
     {
         using var keys = Keys();
         await using var host = await RecommendationHost.StartAsync(backends, null, ("Keys:Path", keys.Path));
-        await host.TellCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
+        await host.SendCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
         await host.PromoteAsync(["a", "b", "c"], ["a", "b", "d"], ["a", "b", "e"], ["c", "d"], ["d", "e"], ["e", "f"]);
         await host.PublishAsync(new InteractionsRecorded
         {

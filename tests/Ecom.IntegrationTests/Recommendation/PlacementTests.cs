@@ -14,7 +14,7 @@ public sealed class PlacementTests(Backends backends) : IClassFixture<Backends>
     {
         await using var shop = await RecommendationHost.StartAsync(backends);
         await using var second = await shop.StartReplicaAsync();
-        await shop.TellCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));
+        await shop.SendCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));
 
         var made = await shop.Ops.PutAsJsonAsync(
             "/v1/placements/landing", new { sources = new[] { "trending" }, count = 1, excludeBought = false });
@@ -48,7 +48,7 @@ public sealed class PlacementTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_wrong_placement_is_refused_and_the_place_of_the_error_is_told()
+    public async Task A_wrong_placement_is_refused_and_the_place_of_the_error_is_reported()
     {
         (string Name, string Body, string Path)[] cases =
         [

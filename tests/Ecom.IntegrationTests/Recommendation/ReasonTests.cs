@@ -48,7 +48,7 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
     public async Task Every_reason_is_true_by_the_events_of_the_visitor_and_none_is_the_product_itself()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
-        await host.TellCatalogueAsync([.. Enumerable.Range(0, Products).Select(number => Product($"p{number}"))]);
+        await host.SendCatalogueAsync([.. Enumerable.Range(0, Products).Select(number => Product($"p{number}"))]);
         await host.PlaceAsync(
             "again", new { sources = new[] { "personal" }, excludeSeen = false, excludeBought = false });
         var random = new Random(7);

@@ -136,16 +136,16 @@ internal sealed class RecommendationHost : IAsyncDisposable
             (await Read.GetAsync($"/v1/recommendations?placement={name}")).IsSuccessStatusCode);
     }
 
-    public async Task TellCatalogueAsync(params ProductChanged[] products)
+    public async Task SendCatalogueAsync(params ProductChanged[] products)
     {
         await Task.WhenAll(products.Select(PublishAsync));
 
         // Each follows by itself, and a popular list made of some of the products puts those before the others.
         var catalogue = Service.Services.GetRequiredService<Catalogue>();
         var lists = Service.Services.GetRequiredService<PopularLists>();
-        await Eventually.BeTrueAsync(() => Task.FromResult(products.All(told =>
-            catalogue.Shelf.Any(one => one.Id == told.ProductId)
-            && lists.Popular.Any(one => one.Product.Id == told.ProductId))));
+        await Eventually.BeTrueAsync(() => Task.FromResult(products.All(sent =>
+            catalogue.Shelf.Any(one => one.Id == sent.ProductId)
+            && lists.Popular.Any(one => one.Product.Id == sent.ProductId))));
         await AskAsync("placement=trending&count=50", answer => answer.Items.Count >= products.Length);
     }
 

@@ -55,7 +55,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task A_promoted_model_gives_personal_lists_without_bought_and_sold_out_products()
     {
-        await TellCatalogueAsync("a", "b", "c", "d", "e");
+        await SendCatalogueAsync("a", "b", "c", "d", "e");
         await PublishAsync(Order("o1", "ann", "a"));
         await PromoteAsync(version: 1, [["a", "b", "c"], ["a", "b"], ["c", "d"]]);
 
@@ -78,7 +78,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task Nobody_gets_an_empty_list_before_any_model_or_event()
     {
-        await TellCatalogueAsync("a", "b");
+        await SendCatalogueAsync("a", "b");
 
         var answer = await AskAsync("customerId=nobody&count=5", a => a.Items.Count == 2);
 
@@ -89,7 +89,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task An_anonymous_visitor_gets_a_list_from_the_session_and_hands_it_over_when_identified()
     {
-        await TellCatalogueAsync("a", "b", "c", "d");
+        await SendCatalogueAsync("a", "b", "c", "d");
         await PromoteAsync(version: 1, [["a", "b"], ["a", "b"], ["c", "d"]]);
         await PublishAsync(View("visitor", "a"));
 
@@ -113,7 +113,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task Similar_products_fill_the_product_page_and_the_cart()
     {
-        await TellCatalogueAsync("a", "b", "c", "d");
+        await SendCatalogueAsync("a", "b", "c", "d");
         await PromoteAsync(version: 1, [["a", "b"], ["a", "b"], ["c", "d"], ["c", "d"], ["b", "c"]]);
 
         var page = await AskAsync("placement=product&productId=a&count=2", a => a.Model is not null);
@@ -127,7 +127,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task A_roll_back_serves_the_kept_lists_again_and_a_damaged_artefact_changes_nothing()
     {
-        await TellCatalogueAsync("a", "b", "c");
+        await SendCatalogueAsync("a", "b", "c");
         await PublishAsync(View("v", "a"));
         var first = await PromoteAsync(version: 1, [["a", "b"], ["a", "b"]]);
         await AskAsync("anonymousId=v", a => a.Model?.Version == 1);
@@ -148,7 +148,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task A_roll_back_wins_over_lists_that_are_still_wanted_and_over_an_older_promotion_that_comes_late()
     {
-        await TellCatalogueAsync("a", "b", "c");
+        await SendCatalogueAsync("a", "b", "c");
         await PublishAsync(View("v", "a"));
         var first = await PromoteAsync(version: 1, [["a", "b"], ["a", "b"]]);
         await AskAsync("anonymousId=v", a => a.Model?.Version == 1);
@@ -170,7 +170,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     public async Task Two_replicas_share_the_work_count_once_and_answer_alike()
     {
         await using var second = await StartServiceAsync();
-        await TellCatalogueAsync("a", "b");
+        await SendCatalogueAsync("a", "b");
         var order = Order("o1", "ann", "a");
         var view = View("v", "b");
         await PublishAsync(order);
@@ -189,7 +189,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task Lists_and_purchases_that_redis_lost_are_made_again_and_answers_are_degraded_until_then()
     {
-        await TellCatalogueAsync("a", "b", "c", "d");
+        await SendCatalogueAsync("a", "b", "c", "d");
         await PublishAsync(Order("o1", "ann", "a"));
         await PromoteAsync(version: 1, [["a", "b", "c"], ["a", "b"], ["c", "d"]]);
         var before = await AskAsync("customerId=ann&count=2", a => a.Items is [{ Source: "personal" }, ..]);
@@ -212,7 +212,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task The_typed_client_asks_for_a_cart_and_reads_reasons()
     {
-        await TellCatalogueAsync("a", "b & c", "d");
+        await SendCatalogueAsync("a", "b & c", "d");
         var client = new RecommendationClient(Service.CreateClient("read"));
 
         var answer = await Eventually.ReadAsync(
@@ -274,7 +274,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         }
     }
 
-    private async Task TellCatalogueAsync(params string[] products)
+    private async Task SendCatalogueAsync(params string[] products)
     {
         foreach (var product in products)
         {

@@ -55,7 +55,7 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task A_pin_brings_a_product_that_no_list_holds_and_a_conflict_is_told()
+    public async Task A_pin_brings_a_product_that_no_list_holds_and_a_conflict_is_reported()
     {
         await using var shop = await StartAsync(new SetClock(_now));
         await shop.AskAsync("placement=home&count=2");
@@ -85,7 +85,7 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
     public async Task A_pin_by_category_brings_the_best_product_of_it_though_no_list_holds_one()
     {
         await using var shop = await StartAsync(new SetClock(_now));
-        await shop.TellCatalogueAsync(
+        await shop.SendCatalogueAsync(
             RecommendationHost.Product("lamp", category: "Home / Lights") with
             {
                 Attributes = new Dictionary<string, string> { ["colour"] = "white, red" },
@@ -143,7 +143,7 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
     private async Task<RecommendationHost> StartAsync(SetClock clock)
     {
         var shop = await RecommendationHost.StartAsync(backends, clock, ("Recommendation:SamplesPerSecond", "1000"));
-        await shop.TellCatalogueAsync(
+        await shop.SendCatalogueAsync(
             RecommendationHost.Product("a", "Acme", price: 1),
             RecommendationHost.Product("b", "Acme", price: 2),
             RecommendationHost.Product("c", "Bold", price: 1),

@@ -12,10 +12,10 @@ public sealed class SeedTests(Backends backends) : IClassFixture<Backends>
     private static readonly string[][] _baskets = [["a", "b"], ["a", "b"], ["a", "b", "c"], ["c", "d"], ["d", "e"]];
 
     [Fact]
-    public async Task A_cart_that_events_told_of_is_what_the_answer_builds_on()
+    public async Task A_cart_that_events_filled_is_what_the_answer_builds_on()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
-        await host.TellCatalogueAsync([.. "abcde".Select(id => Product(id.ToString()))]);
+        await host.SendCatalogueAsync([.. "abcde".Select(id => Product(id.ToString()))]);
         await host.PromoteAsync(_baskets);
         Assert.Null((await host.AskAsync("placement=cart&anonymousId=v")).Items[0].Reason.ProductId);
 
@@ -41,7 +41,7 @@ public sealed class SeedTests(Backends backends) : IClassFixture<Backends>
     public async Task A_product_that_no_model_knows_goes_with_what_it_is_like()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
-        await host.TellCatalogueAsync(
+        await host.SendCatalogueAsync(
             [
                 .. "abcde".Select(id => Product(id.ToString(), "Bolt", "Radios", price: 20)),
                 Product("post", "Acme", "Pets", price: 20),

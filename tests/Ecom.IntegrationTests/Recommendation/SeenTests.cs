@@ -47,7 +47,7 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Who_has_seen_everything_is_still_shown_products_and_the_seen_ones_come_last()
+    public async Task Whoever_has_seen_everything_is_still_shown_products_and_the_seen_ones_come_last()
     {
         await using var host = await StartAsync();
         await ActAsync(host, [.. "bcdef".Select(id => (id.ToString(), InteractionKind.ProductViewed))]);
@@ -179,7 +179,7 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
     private async Task<RecommendationHost> StartAsync()
     {
         var host = await RecommendationHost.StartAsync(backends);
-        await host.TellCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
+        await host.SendCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
         await host.PromoteAsync(_baskets);
         return host;
     }

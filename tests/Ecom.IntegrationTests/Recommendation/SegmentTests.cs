@@ -90,7 +90,7 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
     private async Task<RecommendationHost> StartAsync()
     {
         var shop = await RecommendationHost.StartAsync(backends);
-        await shop.TellCatalogueAsync(
+        await shop.SendCatalogueAsync(
             Product("bread"), Product("cap"), Product("sock"), Product("watch"), Product("yacht"), Product("zip"));
         var now = DateTimeOffset.UtcNow;
         for (var customer = 1; customer <= 4; customer++)

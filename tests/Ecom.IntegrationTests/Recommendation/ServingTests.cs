@@ -143,7 +143,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
     public async Task A_filter_that_too_few_products_fit_is_relaxed_or_leaves_the_answer_short_and_says_so()
     {
         await using var host = await RecommendationHost.StartAsync(backends);
-        await host.TellCatalogueAsync(
+        await host.SendCatalogueAsync(
             Product("a 1", brand: "Acme", category: "Home / Lights", price: 5),
             Product("b", brand: "Bolt", category: "Home", price: 15),
             Product("c", brand: "Acme", category: "Garden", price: 25),
@@ -212,7 +212,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             null,
             ("ConnectionStrings:Redis", redis.Configuration),
             ("Recommendation:RedisPatience", "00:00:00.250"));
-        await host.TellCatalogueAsync([.. Enumerable.Range(1, 5).Select(number => Product($"p{number}"))]);
+        await host.SendCatalogueAsync([.. Enumerable.Range(1, 5).Select(number => Product($"p{number}"))]);
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("p1", 1)));
         await host.AskAsync("customerId=ann", answer => !answer.Products.Contains("p1"));
 
@@ -238,7 +238,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             null,
             ("ConnectionStrings:Redis", redis.Configuration),
             ("Recommendation:RedisPatience", "00:00:00.250"));
-        await host.TellCatalogueAsync([.. Enumerable.Range(1, 5).Select(number => Product($"p{number}"))]);
+        await host.SendCatalogueAsync([.. Enumerable.Range(1, 5).Select(number => Product($"p{number}"))]);
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("p1", 1)));
         await host.AskAsync("customerId=ann", answer => !answer.Products.Contains("p1"));
 
@@ -280,7 +280,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
     private async Task<RecommendationHost> StartWithProductsAsync(int count)
     {
         var host = await RecommendationHost.StartAsync(backends);
-        await host.TellCatalogueAsync([.. Enumerable.Range(1, count).Select(number => Product($"p{number}"))]);
+        await host.SendCatalogueAsync([.. Enumerable.Range(1, count).Select(number => Product($"p{number}"))]);
         return host;
     }
 

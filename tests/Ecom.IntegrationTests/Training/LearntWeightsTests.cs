@@ -24,7 +24,7 @@ public sealed class LearntWeightsTests(Backends backends) : IClassFixture<Backen
             clock: null,
             ("ConnectionStrings:RabbitMq", training.Broker),
             ("Services:Training", training.Service.Address.ToString()));
-        await shop.TellCatalogueAsync(
+        await shop.SendCatalogueAsync(
             [.. Enumerable.Range(0, Tastes * Products).Select(at => RecommendationHost.Product($"p{at}"))]);
 
         await training.TrainAsync("als", new { factors = 8, iterations = 5 });

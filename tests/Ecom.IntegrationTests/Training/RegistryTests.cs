@@ -83,8 +83,8 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
 
         Assert.Equal(HttpStatusCode.OK, back.StatusCode);
         Assert.Equal(1, await training.ChampionAsync());
-        var told = await training.HearAsync<ModelRolledBack>(_ => true);
-        Assert.Equal((2, 1, "complaints"), (told.FromVersion, told.ToVersion, told.Reason));
+        var heard = await training.HearAsync<ModelRolledBack>(_ => true);
+        Assert.Equal((2, 1, "complaints"), (heard.FromVersion, heard.ToVersion, heard.Reason));
         await training.HearAsync<ModelPromoted>(
             one => one is { Version: 1, PreviousVersion: 2, PromotedBy: "client-ops" });
 
@@ -248,7 +248,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Live_quality_below_its_past_is_told_and_starts_a_run()
+    public async Task Live_quality_below_its_past_is_reported_and_starts_a_run()
     {
         await using var training = await TrainingFixture.StartAsync(backends, ("Training:RetrainPause", "00:00:00"));
         await training.TrainAsync("item-knn");
@@ -260,9 +260,9 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         await training.PublishAsync(Measured(_now + day, 0.05), bad);
         await training.PublishAsync(Measured(_now + day, 0.05), bad);
 
-        var told = await training.HearAsync<ModelQualityDegraded>(_ => true);
-        Assert.Equal(("clickThroughRate", 0.05), (told.Metric, told.Value));
-        Assert.Equal(0.08, told.Expected, 12);
+        var heard = await training.HearAsync<ModelQualityDegraded>(_ => true);
+        Assert.Equal(("clickThroughRate", 0.05), (heard.Metric, heard.Value));
+        Assert.Equal(0.08, heard.Expected, 12);
         await WaitForOutcomesAsync(2);
         await Eventually.ReadAsync(
             async () => (await training.GetAsync("/v1/runs")).GetProperty("runs").EnumerateArray()

@@ -58,7 +58,7 @@ public sealed class PriceLearningTests
     }
 
     [Fact]
-    public void What_advertising_brings_is_told_from_the_effect_of_the_price()
+    public void What_advertising_brings_is_told_apart_from_the_effect_of_the_price()
     {
         var learning = new PriceLearning();
         for (var product = 0; product < 56; product++)

@@ -60,7 +60,7 @@ public sealed partial class DependencyTests
     }
 
     [Fact]
-    public void Who_catches_that_a_store_is_away_does_not_use_it() =>
+    public void Whoever_catches_that_a_store_is_away_does_not_use_it() =>
         Assert.Empty(StoresSeen([new("Ecom.Fraud", "Ecom.Fraud.Jobs.Planted", ["Npgsql.NpgsqlException"])]));
 
     [Theory]

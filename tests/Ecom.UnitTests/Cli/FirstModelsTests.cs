@@ -25,7 +25,7 @@ public sealed class FirstModelsTests : IAsyncLifetime
     [InlineData(Refused, "failed", "ap is below a baseline.")]
     [InlineData("failed", "failed", "Too little was known for fraud-trees.")]
     [InlineData("cancelled", null, "The run was cancelled.")]
-    public async Task Trees_that_give_no_champion_are_followed_by_their_baseline_and_the_shop_is_told_why_it_has_none(
+    public async Task Trees_that_give_no_champion_are_followed_by_their_baseline_and_the_shop_learns_why_it_has_none(
         string trees, string? logistic, string? reason)
     {
         (_system.Ends[Trees], _system.Ends[Logistic]) = (trees, logistic ?? Promoted);
@@ -60,7 +60,7 @@ public sealed class FirstModelsTests : IAsyncLifetime
     [Theory]
     [InlineData("training", "/v1/models/fraud/champion does not answer")]
     [InlineData("fraud", "The services do not get on with the history")]
-    public async Task A_service_that_is_down_ends_the_waiting_before_anything_is_trained(string service, string told)
+    public async Task A_service_that_is_down_ends_the_waiting_before_anything_is_trained(string service, string why)
     {
         _system.Ends[Trees] = Promoted;
         using var client = new SystemClient(await _system.StartAsync(absent: service));
@@ -68,7 +68,7 @@ public sealed class FirstModelsTests : IAsyncLifetime
         var failure = await Assert.ThrowsAsync<SetupException>(
             () => TrainAsync(new FirstModels(client) { Patience = TimeSpan.FromSeconds(3) }));
 
-        Assert.Contains(told, failure.Message, StringComparison.Ordinal);
+        Assert.Contains(why, failure.Message, StringComparison.Ordinal);
         Assert.Empty(_system.Runs);
     }
 

@@ -56,7 +56,7 @@ public sealed class PackTests : IDisposable
     [InlineData("/srv/ecom.git", null)]
     [InlineData("file:///srv/ecom.git", null)]
     [InlineData("", null)]
-    public void The_projects_page_is_that_of_the_remote_without_who_signs_in(string remote, string? page) =>
+    public void The_projects_page_is_that_of_the_remote_without_credentials(string remote, string? page) =>
         Assert.Equal(page, Release.AddressOf(remote)?.AbsoluteUri);
 
     [Fact]

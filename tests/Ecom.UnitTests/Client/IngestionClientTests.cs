@@ -73,9 +73,9 @@ public sealed class IngestionClientTests
     public async Task A_buffer_sends_full_batches_and_what_is_left_when_it_is_disposed()
     {
         using var platform = new Platform();
-        var told = new List<int>();
+        var sizes = new List<int>();
         await using (var buffer = new EventBuffer(
-            platform.Client(), batch: 10, longestWait: TimeSpan.FromMinutes(1), onVerdicts: v => told.Add(v.Count)))
+            platform.Client(), batch: 10, longestWait: TimeSpan.FromMinutes(1), onVerdicts: v => sizes.Add(v.Count)))
         {
             for (var i = 0; i < 25; i++)
             {
@@ -83,7 +83,7 @@ public sealed class IngestionClientTests
             }
         }
 
-        Assert.Equal([10, 10, 5], told);
+        Assert.Equal([10, 10, 5], sizes);
     }
 
     [Fact]

@@ -94,7 +94,7 @@ public sealed class EntityStateTests
     }
 
     [Fact]
-    public void A_window_begins_with_the_tile_that_holds_its_begin()
+    public void A_window_begins_with_the_tile_that_holds_its_start()
     {
         var at = Given.Noon.AddSeconds(30);
 

@@ -59,7 +59,7 @@ public sealed class KnownExportTests : IDisposable
     }
 
     [Fact]
-    public void A_customer_is_described_once_by_what_was_told_last()
+    public void A_customer_is_described_once_by_what_was_given_last()
     {
         var people = ShopFiles.Events(_files.Read(_shopify))
             .Where(item => item.GetProperty("type").GetString() == "identify").ToArray();

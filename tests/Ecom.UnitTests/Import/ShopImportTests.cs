@@ -92,7 +92,7 @@ public sealed class ShopImportTests : IDisposable
     }
 
     [Fact]
-    public async Task A_second_import_is_all_duplicates_and_a_corrected_order_is_told()
+    public async Task A_second_import_is_all_duplicates_and_a_corrected_order_is_reported()
     {
         const string Lines = Header + "1,90001,Mug,1,2026-03-01,5.00,k,\n2,90001,Mug,1,2026-03-01,5.00,k,\n";
         await ImportAsync(_files.Write("a.csv", Lines));

@@ -77,7 +77,7 @@ public sealed class PlaceholderTests
     [InlineData("""{"event":"Product Viewed","userId":"u","properties":{"sku":"NaN"}}""", "$.properties.sku")]
     [InlineData(
         """{"event":"Order Cancelled","userId":"u","properties":{"order_id":"None"}}""", "$.properties.order_id")]
-    public void An_event_that_needs_the_id_is_refused_and_told_which(string json, string path) =>
+    public void An_event_that_needs_the_id_is_refused_with_its_path(string json, string path) =>
         Read.Rejected(Read.Json(json), "placeholder_id", path);
 
     [Fact]

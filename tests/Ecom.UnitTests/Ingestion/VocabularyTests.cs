@@ -100,7 +100,7 @@ public sealed class VocabularyTests
     }
 
     [Fact]
-    public void An_empty_cart_is_told_from_one_that_names_no_products()
+    public void An_empty_cart_is_told_apart_from_one_that_names_no_products()
     {
         Assert.Empty(Shown(new { products = Array.Empty<object>() })!);
         Assert.Null(Shown(new { cart_id = "c1" }));
@@ -186,7 +186,7 @@ public sealed class VocabularyTests
     }
 
     [Fact]
-    public void What_banks_check_is_told_in_one_spelling_and_goods_that_cannot_be_read_cost_no_payment()
+    public void What_banks_check_is_kept_in_one_spelling_and_goods_that_cannot_be_read_cost_no_payment()
     {
         var read = Read.Track("Payment Attempted", new
         {

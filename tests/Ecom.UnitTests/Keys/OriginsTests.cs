@@ -29,13 +29,13 @@ public sealed class OriginsTests
     [InlineData("https://shop.example/cart")]
     [InlineData("https://shop.*")]
     [InlineData("")]
-    public void What_is_no_origin_is_told_and_allows_nothing(string stated)
+    public void What_is_no_origin_is_reported_and_allows_nothing(string stated)
     {
-        var told = new List<string>();
+        var reported = new List<string>();
 
-        var origins = new Origins([stated, "https://right.example"], told.Add);
+        var origins = new Origins([stated, "https://right.example"], reported.Add);
 
-        Assert.Equal([stated], told);
+        Assert.Equal([stated], reported);
         Assert.True(origins.Allow("https://right.example"));
         Assert.False(origins.Allow("https://shop.example"));
     }

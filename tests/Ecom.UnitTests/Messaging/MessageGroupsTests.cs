@@ -121,7 +121,7 @@ public sealed class MessageGroupsTests
     }
 
     [Fact]
-    public async Task Who_stops_waiting_does_not_stop_the_group()
+    public async Task Whoever_stops_waiting_does_not_stop_the_group()
     {
         var groups = new MessageGroups<int>(64, WriteAsync);
         var first = groups.WriteAsync(1, default);

@@ -29,7 +29,7 @@ public sealed class SegmentChangeTests
     }
 
     [Fact]
-    public void Who_stays_keeps_the_day_of_entry()
+    public void Whoever_stays_keeps_the_day_of_entry()
     {
         var before = Profile(0) with { Segment = "Recent", SegmentSince = _now.AddDays(-9) };
 
@@ -62,7 +62,7 @@ public sealed class SegmentChangeTests
     }
 
     [Fact]
-    public void What_is_no_live_change_only_tells_who_keeps_a_copy_of_segments()
+    public void What_is_no_live_change_only_reaches_whoever_keeps_a_copy_of_segments()
     {
         ProfileChange[] changes =
         [

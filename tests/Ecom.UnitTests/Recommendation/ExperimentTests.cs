@@ -111,7 +111,7 @@ public sealed class ExperimentTests
     }
 
     [Fact]
-    public void A_clear_winner_is_told_and_a_broken_guard_rail_too()
+    public void A_clear_winner_is_reported_and_a_broken_guard_rail_too()
     {
         var experiment = Of(share: 1, 1, 1);
         experiment = experiment with
@@ -149,7 +149,7 @@ public sealed class ExperimentTests
     }
 
     [Fact]
-    public void A_wrong_plan_is_told_place_by_place()
+    public void A_wrong_plan_is_reported_place_by_place()
     {
         var errors = new ExperimentPlan
         {

@@ -132,7 +132,7 @@ public sealed class GatheringTests
         Assert.Equal("", Gather(RequestOf(["personal"]), List(2, new ModelItem(1, 1, -1))));
 
     [Fact]
-    public void What_may_not_be_shown_is_passed_over_and_the_reason_is_told()
+    public void What_may_not_be_shown_is_passed_over_and_the_reason_is_reported()
     {
         var values = List(3, [.. Enumerable.Range(0, 10).Select(item => new ModelItem(item, 10 - item, -1))]) with
         {

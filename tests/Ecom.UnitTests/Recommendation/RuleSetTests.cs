@@ -125,7 +125,7 @@ public sealed class RuleSetTests
     }
 
     [Fact]
-    public void A_wrong_rule_is_told_place_by_place()
+    public void A_wrong_rule_is_reported_place_by_place()
     {
         var errors = new RulePlan
         {

@@ -52,9 +52,9 @@ public sealed class VisitorTests
     [InlineData(255, 255)]
     [InlineData(256, 0)]
     [InlineData(513, 0)]
-    public void A_state_knows_the_segment_and_one_that_no_byte_holds_is_unknown(int told, int kept)
+    public void A_state_knows_the_segment_and_one_that_no_byte_holds_is_unknown(int given, int kept)
     {
-        var state = new VisitorState(VisitorState.Encode(long.MaxValue, ["p"], ["q"], ["r"], told));
+        var state = new VisitorState(VisitorState.Encode(long.MaxValue, ["p"], ["q"], ["r"], given));
 
         Assert.Equal(kept, state.Segment);
         Assert.Equal(long.MaxValue, state.Ticket);

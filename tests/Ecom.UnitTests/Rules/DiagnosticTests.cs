@@ -79,7 +79,7 @@ public sealed class DiagnosticTests
     }
 
     [Fact]
-    public void An_unknown_function_is_told_with_those_that_exist()
+    public void An_unknown_function_is_reported_with_those_that_exist()
     {
         var error = Assert.Single(Vector.Errors("execute(\"rm\")"));
 

@@ -9,7 +9,7 @@ public sealed class HealthChangesTests : ILogger<HealthChanges>
     private readonly List<string> _lines = [];
 
     [Fact]
-    public async Task A_state_is_told_once_however_often_it_is_seen()
+    public async Task A_state_is_reported_once_however_often_it_is_seen()
     {
         var changes = new HealthChanges(this);
         HealthStatus[] seen =

@@ -28,7 +28,7 @@ public sealed class PricedShopTests
     }
 
     [Fact]
-    public void Demand_follows_list_prices_by_the_elasticity_that_is_told()
+    public void Demand_follows_list_prices_by_the_elasticity_that_is_given()
     {
         var shop = PricedShop.Generate(_busy, _last);
 

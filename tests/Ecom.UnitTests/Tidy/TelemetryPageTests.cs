@@ -50,7 +50,7 @@ public sealed partial class TelemetryPageTests
     [InlineData("| `process planted` | x |", "## Spans", "`process planted`")]
     [InlineData("| `ecom.planted.assessments` | x |", "## Metrics", "`ecom.planted.assessments`")]
     [InlineData("| `ecom.planted.duration` | x |", "## Metrics", "`ecom.planted.duration`")]
-    public void A_name_that_the_page_lacks_is_caught_and_the_line_to_add_is_told(
+    public void A_name_that_the_page_lacks_is_caught_and_the_line_to_add_is_reported(
         string row, string section, string name)
     {
         Assert.Contains(row, Page, StringComparison.Ordinal);

@@ -28,13 +28,33 @@ public sealed class WordingTests
         Word("(?-i:he|him|his|she|hers?)", "they, them, their"),
     ];
 
+    // StockToldAt is a field of a message, and columns are named after it.
+    private static readonly (Regex Word, string Instead)[] _stiltedInCode =
+    [
+        Word("(?<!stocks? )told(?! (apart|at|stock))", "given, sent, entered, reported"),
+        Word("(the|its|their) begin", "start"),
+        Word("(only|for|by) who(?! they)", "whoever, those who"),
+    ];
+
+    private static readonly (Regex Word, string Instead)[] _stiltedInNames =
+    [
+        .. _stiltedInCode,
+        Word("anew", "again"),
+        Word("foret(old|ells?)", "predicted, predicts"),
+        Word("^(?-i:Who) [a-z]+", "whoever"),
+    ];
+
+    // Folders that are held to the first list only.
+    private static readonly Regex _exempt = new(
+        "^(services/(forecasting|fraud)|shared/Ecom.Algorithms/Forecasting|tests/[^/]+/(Forecasting|Fraud))/");
+
     [Fact]
     public void No_page_message_or_comment_has_a_stilted_word() => Guard.Holds(
     [
         .. SourceFile.All.SelectMany(InCode),
         .. new[] { "*.md", "*.razor" }
             .SelectMany(pattern => Repository.FilesBelow(Repository.Root, pattern))
-            .SelectMany(page => Stilted(page, 1, Repository.Read(page))),
+            .SelectMany(page => Stilted(_stilted, page, 1, Repository.Read(page))),
     ]);
 
     [Theory]
@@ -42,12 +62,18 @@ public sealed class WordingTests
     [InlineData("/// <summary>Reasons, weightiest first.</summary>\nclass C;")]
     [InlineData("class C { string error = \"Obligatory: the product.\"; }")]
     [InlineData("class C { string Error(int id) => $\"Ask the customer {id} for his address.\"; }")]
+    [InlineData("// Null if the stock was not told.")]
+    [InlineData("// Only who consented is in.")]
+    [InlineData("record Told(int Stock);")]
+    [InlineData("class C { void Who_guesses_keys_has_to_wait() { } }")]
+    [InlineData("class C { void MakeAnew() { } }")]
     public void A_stilted_word_is_caught(string source) =>
         Assert.Single(InCode(new SourceFile("services/planted/Planted.cs", source)));
 
     [Theory]
     [InlineData("// Source: He et al., WWW 2017. Lists are made again, 8 bytes per entry, next to the others.")]
     [InlineData("class C { void Mend(string beside) => Mend(beside); }")]
+    [InlineData("record C(int StockToldAt, string Who); // Who pays is told apart from who orders.")]
     public void Everyday_words_and_names_in_code_pass(string source) =>
         Assert.Empty(InCode(new SourceFile("services/planted/Planted.cs", source)));
 
@@ -59,15 +85,25 @@ public sealed class WordingTests
         var texts = file.Path.StartsWith("tests/", StringComparison.Ordinal)
             ? []
             : file.Syntax.DescendantTokens().Where(IsText).Select(token => (FullSpan: token.Span, token.Text));
-        return comments.Concat(texts).SelectMany(found =>
-            Stilted(file.Path, LineOf(file, found.FullSpan), found.Text));
+        var names = file.Syntax.DescendantTokens().Where(token => token.IsKind(SyntaxKind.IdentifierToken))
+            .DistinctBy(token => token.Text).Select(token => (FullSpan: token.Span, Text: WordsOf(token.Text)));
+        var prose = comments.Concat(texts).ToArray();
+        return _exempt.IsMatch(file.Path)
+            ? Find(_stilted, prose)
+            : Find([.. _stilted, .. _stiltedInCode], prose).Concat(Find(_stiltedInNames, names));
+
+        IEnumerable<string> Find((Regex, string)[] words, IEnumerable<(TextSpan FullSpan, string Text)> places) =>
+            places.SelectMany(found => Stilted(words, file.Path, LineOf(file, found.FullSpan), found.Text));
     }
+
+    private static string WordsOf(string name) => Regex.Replace(name, "_|(?<=[a-z])(?=[A-Z])", " ");
 
     private static int LineOf(SourceFile file, TextSpan span) =>
         file.Syntax.SyntaxTree.GetLineSpan(span).StartLinePosition.Line + 1;
 
-    private static IEnumerable<string> Stilted(string path, int firstLine, string text) =>
-        from stilted in _stilted
+    private static IEnumerable<string> Stilted(
+        (Regex Word, string Instead)[] words, string path, int firstLine, string text) =>
+        from stilted in words
         from Match match in stilted.Word.Matches(text)
         select $"{path}:{firstLine + text.AsSpan(0, match.Index).Count('\n')}: \"{match.Value}\"; write: "
             + stilted.Instead;

@@ -151,17 +151,17 @@ public sealed class RecommenderTrainerTests
     }
 
     [Fact]
-    public async Task Time_and_memory_of_what_is_fitted_are_told_before_it_is()
+    public async Task Time_and_memory_of_what_is_fitted_are_reported_before_it_is()
     {
         using var reports = new MemoryStream();
         await TrainingOf.RunAsync("als", Planted(), _smallAls, reports: reports);
 
         var lines = Encoding.UTF8.GetString(reports.ToArray()).Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => JsonSerializer.Deserialize<TrainingReport>(line, JsonSerializerOptions.Web)!).ToList();
-        var told = lines.FindIndex(line => line.Predictions is not null);
-        Assert.Equal(["als", "popularity"], lines[told].Predictions!.Select(one => one.Model));
-        Assert.All(lines[told].Predictions!, one => Assert.True(one.Megabytes > 0));
-        Assert.True(told < lines.FindIndex(line => line.Stage?.Contains("fitting") == true));
+        var announced = lines.FindIndex(line => line.Predictions is not null);
+        Assert.Equal(["als", "popularity"], lines[announced].Predictions!.Select(one => one.Model));
+        Assert.All(lines[announced].Predictions!, one => Assert.True(one.Megabytes > 0));
+        Assert.True(announced < lines.FindIndex(line => line.Stage?.Contains("fitting") == true));
         Assert.Contains(lines, line => line.Stage?.StartsWith("als: about", StringComparison.Ordinal) == true);
     }
 

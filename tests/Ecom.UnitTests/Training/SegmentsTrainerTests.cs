@@ -47,7 +47,7 @@ public sealed class SegmentsTrainerTests
     }
 
     [Fact]
-    public async Task What_was_sent_back_does_not_count_nor_does_who_kept_nothing()
+    public async Task What_was_sent_back_does_not_count_nor_does_whoever_kept_nothing()
     {
         var more = Orders(refunded: 500).Append(Order("x", "nobody", 5, 1_000, refunded: 1_000));
         var (_, with) = await TrainingOf.RunAsync("segments", Store(more), _quick);

@@ -76,15 +76,15 @@ internal sealed class AlertOracle(TrialSystem trial, Findings findings)
         foreach (var message in await BusTap.EmptyAsync(trial.Broker, BusTap.Alerts, cancellation))
         {
             var body = Encoding.UTF8.GetString(message.Body.Span);
-            var told = JsonNode.Parse(body)!;
-            if (told["paymentId"]?.GetValue<string>() is not { } payment)
+            var content = JsonNode.Parse(body)!;
+            if (content["paymentId"]?.GetValue<string>() is not { } payment)
             {
                 continue;
             }
 
             var known = bodies.TryAdd(payment, (message.MessageId, body)) ? default : bodies[payment];
-            var isRaised = told["change"] is null;
-            var differs = (isRaised && message.MessageId != told["alertId"]!.GetValue<string>())
+            var isRaised = content["change"] is null;
+            var differs = (isRaised && message.MessageId != content["alertId"]!.GetValue<string>())
                 || (known.Body is not null && known != (message.MessageId, body));
             findings.Add(
                 Findings.AlertsDoubled, differs ? 1 : 0, () => $"alerts on {payment} under different ids or words");

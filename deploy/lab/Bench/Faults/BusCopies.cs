@@ -27,7 +27,7 @@ internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyn
     /// <summary>Kinds of poison that were sent; each goes to every queue of placed orders.</summary>
     public int Poison { get; private set; }
 
-    /// <summary>Follows the log until it is told to stop, and then to its end.</summary>
+    /// <summary>Follows the log until it is asked to stop, and then to its end.</summary>
     public async Task FollowAsync(Task stop, CancellationToken cancellation)
     {
         if (copies == 0)

@@ -10,7 +10,7 @@ internal sealed class Ledger
     private int _contradictions;
     private int _retries;
 
-    /// <summary>Requests that got no answer, or were told to come again.</summary>
+    /// <summary>Requests that got no answer, or were asked to try again.</summary>
     public int Retries => _retries;
 
     /// <summary>Events to which the system gave two different answers.</summary>

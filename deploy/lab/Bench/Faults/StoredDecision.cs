@@ -17,7 +17,7 @@ internal sealed record StoredDecision
     /// <summary>Null if no model was asked.</summary>
     public required int? ModelVersion { get; init; }
 
-    /// <summary>Whether it follows from the stored vector; null if that cannot be told.</summary>
+    /// <summary>Whether it follows from the stored vector; null if that is unknown.</summary>
     public required bool? Same { get; init; }
 
     /// <summary>All decisions, page by page; more than one on a payment if there are more.</summary>

@@ -9,7 +9,7 @@ namespace Ecom.Lab.Evaluate.Customers;
 internal sealed record CustomerPasts(string Name, IReadOnlyList<CustomerPast> Customers)
 {
     /// <summary>
-    /// When each of them left for good, milliseconds since 1970; null for who stays. Null if nobody knows.
+    /// When each of them left for good, milliseconds since 1970; null for those who stay. Null if nobody knows.
     /// </summary>
     public IReadOnlyList<long?>? LeftAtMs { get; init; }
 

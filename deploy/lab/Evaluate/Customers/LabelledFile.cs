@@ -92,11 +92,11 @@ internal static class LabelledFile
                 $"{file.Name}: every '{choice.Label}' is '{values[0]}'; there is nothing to tell apart.");
         }
 
-        if (choice.Positive is { } told)
+        if (choice.Positive is { } wanted)
         {
-            return labels.Find(value => value.Equals(told.Trim(), StringComparison.OrdinalIgnoreCase))
+            return labels.Find(value => value.Equals(wanted.Trim(), StringComparison.OrdinalIgnoreCase))
                 ?? throw new SetupException(
-                    $"{file.Name}: no '{choice.Label}' is '{told}'. There are: {Some(values)}.");
+                    $"{file.Name}: no '{choice.Label}' is '{wanted}'. There are: {Some(values)}.");
         }
 
         var yes = values.Where(value => _yes.Contains(value, StringComparer.OrdinalIgnoreCase)).ToArray();

@@ -10,7 +10,7 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
 {
     private const long Day = 86_400_000;
     private const string BestTenth = "spend of best tenth";
-    private const string WhoLeft = "auc who left for good";
+    private const string LeftForGood = "auc who left for good";
 
     /// <param name="shop">All that is known of it.</param>
     /// <param name="cut">First day that is unknown; null: as many days before the last as are predicted.</param>
@@ -51,8 +51,8 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
         {
             bool[] gone = [.. shop.Customers.Zip(left)
                 .Where(one => one.First.Orders[0].AtMs < nowMs).Select(one => one.Second < nowMs)];
-            ofModel[WhoLeft] = BinaryMetrics.Auc(Array.ConvertAll(known, StaysAway(known, nowMs)), gone);
-            ofLatest[WhoLeft] = BinaryMetrics.Auc(Array.ConvertAll(last, at => -at), gone);
+            ofModel[LeftForGood] = BinaryMetrics.Auc(Array.ConvertAll(known, StaysAway(known, nowMs)), gone);
+            ofLatest[LeftForGood] = BinaryMetrics.Auc(Array.ConvertAll(last, at => -at), gone);
         }
 
         return new EvaluationResult(
@@ -80,7 +80,7 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
         FormattableString.Invariant($"buys with {forecast.Buys:P0}: ") + string.Join("; ", forecast.WhyBuys.Select(
             reason => FormattableString.Invariant($"{reason.Name} {reason.Value:0.#} ({reason.Weight:+0.00;-0.00})"))));
 
-    // As "active" of a customer is told: by the rhythm of each, not by how often all of them buy.
+    // Like "active" of a customer: by the rhythm of each, not by how often all of them buy.
     private static Converter<CustomerPast, double> StaysAway(CustomerPast[] known, long nowMs)
     {
         var model = BetaGeometricModel.Fit(Array.ConvertAll(known, HistoryOf), leavesAfterFirst: true);

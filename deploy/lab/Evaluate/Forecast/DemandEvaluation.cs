@@ -34,8 +34,8 @@ internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads
         var rows = often[0].Others.Keys.Select(name => Row(name, Accuracy(often, one => one.Others[name]))).ToList();
         if (shop.Promotions is not null)
         {
-            DemandOutcome[] untold = [.. ForecastAll(shop with { Promotions = null }).Where(one => one.HasSoldOften)];
-            rows.Add(Row("promotions not told", Accuracy(untold, one => one.Served)));
+            DemandOutcome[] blind = [.. ForecastAll(shop with { Promotions = null }).Where(one => one.HasSoldOften)];
+            rows.Add(Row("promotions not entered", Accuracy(blind, one => one.Served)));
         }
 
         DemandOutcome[] ofNew = [.. all.Where(one => one.IsNew)];

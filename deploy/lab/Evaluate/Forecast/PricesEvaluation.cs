@@ -23,22 +23,22 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
 
     public EvaluationResult Run()
     {
-        var learnt = Judge("learnt", tellsPromotions: true);
+        var learnt = Judge("learnt", knowsPromotions: true);
         var today = shop.Products.Sum(one => Earned(one, 1)) / shop.Products.Sum(BestEarned);
         return new EvaluationResult(
             $"{name}, {shop.Products.Count} products, {_discounts.Length} promotions of each",
             learnt.Model,
             [
                 learnt,
-                Judge("not told of promotions", tellsPromotions: false),
+                Judge("promotions not entered", knowsPromotions: false),
                 new EvaluatedModel("prices of today", new Dictionary<string, double> { [Margin] = today }, 0, 0, 0),
             ]);
     }
 
-    private EvaluatedModel Judge(string model, bool tellsPromotions)
+    private EvaluatedModel Judge(string model, bool knowsPromotions)
     {
         var meter = new Meter();
-        var responses = Learn(tellsPromotions);
+        var responses = Learn(knowsPromotions);
         var (wall, cpu) = (meter.WallSeconds, meter.CpuSeconds);
         var answers = shop.Products
             .Select(one => (Truth: one, Learnt: responses.For(one.Product.ProductId, one.Product.Category)))
@@ -63,7 +63,7 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
             0);
     }
 
-    private PriceResponses Learn(bool tellsPromotions)
+    private PriceResponses Learn(bool knowsPromotions)
     {
         var days = shop.Products[0].Units.Length;
         var plan = new PromotionPlan(
@@ -77,7 +77,7 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
                 one.Product.Category,
                 one.Units,
                 [.. one.ListPrices.Zip(promoted, (list, ratio) => list * ratio)],
-                tellsPromotions ? [.. promoted.Select(ratio => ratio < 1)] : []);
+                knowsPromotions ? [.. promoted.Select(ratio => ratio < 1)] : []);
         }
 
         return learning.Fit();
@@ -88,10 +88,10 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
             <= deviations * answer.Learnt.Deviation ? 1.0 : 0.0);
 
     // Of the units that a promotion brings beyond those of the same days without it.
-    private double ErrorOf(PricedProduct truth, PriceResponse told, double discount)
+    private double ErrorOf(PricedProduct truth, PriceResponse estimate, double discount)
     {
         var really = (shop.Advertising * Math.Pow(1 - discount, truth.Elasticity)) - 1;
-        return Math.Abs((told.FactorAt(1 - discount, isPromoted: true) - 1 - really) / really);
+        return Math.Abs((estimate.FactorAt(1 - discount, isPromoted: true) - 1 - really) / really);
     }
 
     private static double BestEarned(PricedProduct truth) => Earned(truth, BestRatio(truth.Elasticity));

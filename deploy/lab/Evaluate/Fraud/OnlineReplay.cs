@@ -33,7 +33,7 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
             connection.GetDatabase(), FraudFeatures.Set, "fraud", generation, _clock);
         var memory = new FeatureMemory(FraudFeatures.Set);
         var group = new Group();
-        var (labelled, told, result) = (0, 0, new OnlineResult());
+        var (labelled, reported, result) = (0, 0, new OnlineResult());
         for (var at = 0; at < count; at++)
         {
             for (; file.AtMs[labelled] + (long)PaymentMatrix.LabelDelay.TotalMilliseconds <= file.AtMs[at]; labelled++)
@@ -49,9 +49,9 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
             }
 
             group.AddPayment(payment);
-            if (at - told >= count / 20)
+            if (at - reported >= count / 20)
             {
-                told = at;
+                reported = at;
                 report($"online: {at:N0} of {count:N0} payments, {result.Differing:N0} vectors differ");
             }
         }

@@ -26,7 +26,7 @@ internal sealed partial class Parking(
     private static readonly TimeSpan _recount = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan _wait = TimeSpan.FromSeconds(2);
 
-    private string? _told;
+    private string? _reported;
 
     /// <summary>
     /// Declares the queues before any consumer can need them. While the broker is down no consumer has a message: then
@@ -54,9 +54,9 @@ internal sealed partial class Parking(
     // Once, however often it is tried again.
     private void Tell(string reason)
     {
-        if (_told != reason)
+        if (_reported != reason)
         {
-            _told = reason;
+            _reported = reason;
             LogDisturbed(reason);
         }
     }
@@ -105,7 +105,7 @@ internal sealed partial class Parking(
             await channel.BasicConsumeAsync(queue, autoAck: false, consumer, stopping);
         }
 
-        _told = null;
+        _reported = null;
         await disturbed.Task.WaitAsync(stopping);
     }
 

@@ -13,7 +13,7 @@ public sealed class CustomerModelTests
     private static readonly CustomerModel _model = Fit(_shop);
 
     [Fact]
-    public void Who_buys_often_is_expected_back_and_told_why()
+    public void Whoever_buys_often_is_expected_back_with_reasons()
     {
         var (often, seldom) = (_model.Score(_shop[0], [], Now)!, _model.Score(_shop[1], [], Now)!);
 

@@ -20,7 +20,7 @@ public sealed class LifetimeModelTests
     }
 
     [Fact]
-    public void Who_bought_once_is_alive_by_one_model_only()
+    public void Whoever_bought_once_is_alive_by_one_model_only()
     {
         var once = new PurchaseHistory(0, 0, Weeks);
 

@@ -7,7 +7,7 @@ public sealed class PlanEffectsTests
     private const int Periods = 40;
 
     [Fact]
-    public void Effects_are_told_from_what_series_always_sell_and_from_what_happens_to_all_of_them()
+    public void Effects_are_told_apart_from_what_series_always_sell_and_from_what_happens_to_all_of_them()
     {
         // In good weeks all prices are high, so that dear would seem to sell well.
         var random = new Random(3);
@@ -28,7 +28,7 @@ public sealed class PlanEffectsTests
     }
 
     [Fact]
-    public void What_is_the_same_for_all_series_has_no_effect_that_could_be_told()
+    public void What_is_the_same_for_all_series_has_no_effect_that_could_be_measured()
     {
         var effects = PlanEffects.Fit([.. Series().Select(one => one with
         {

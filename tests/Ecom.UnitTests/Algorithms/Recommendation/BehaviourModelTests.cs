@@ -43,7 +43,7 @@ public sealed class BehaviourModelTests
     }
 
     [Fact]
-    public void A_kind_without_weight_is_not_read_unless_it_is_told_to()
+    public void A_kind_without_weight_is_not_read_unless_that_is_asked_for()
     {
         Assert.Empty(Best(Fit(("weight:view", 0)), Shops.History(3)));
         Assert.Equal([2], Best(Fit(("weight:view", 0), ("reading:view", 0.5)), Shops.History(3)));

@@ -112,20 +112,20 @@ public sealed class BlendTests
     }
 
     [Fact]
-    public void The_clock_stops_a_search_that_takes_many_times_its_budget_and_that_is_told()
+    public void The_clock_stops_a_search_that_takes_many_times_its_budget_and_that_is_reported()
     {
         var (known, wanted) = Split(Shops.TwoTastes(2));
-        var told = new List<string>();
+        var reports = new List<string>();
 
         var tuned = RecommenderTuning.Tune(
             TrainingSet.Of(known, Shops.Ids(20)),
             wanted,
             excluded: null,
             new TuningOptions { Threads = 1, Brake = () => true },
-            new Listener(told));
+            new Listener(reports));
 
         Assert.True(tuned.WasCutShort);
-        Assert.Contains(told, text => text.Contains("cut short", StringComparison.Ordinal));
+        Assert.Contains(reports, text => text.Contains("cut short", StringComparison.Ordinal));
         Assert.All(tuned.Single, single => Assert.Equal(1, single.Tried));
     }
 
@@ -209,9 +209,9 @@ public sealed class BlendTests
         Assert.Empty(tuned.Fit(data, 1, 1).Recommend(Shops.History(0), 5, [0]));
     }
 
-    private sealed class Listener(List<string> told) : IProgress<string>
+    private sealed class Listener(List<string> reports) : IProgress<string>
     {
-        public void Report(string value) => told.Add(value);
+        public void Report(string value) => reports.Add(value);
     }
 
     internal static Blend Fitted(Interactions data, int threads = 1)

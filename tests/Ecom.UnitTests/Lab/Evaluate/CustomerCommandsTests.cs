@@ -31,7 +31,7 @@ public sealed class CustomerCommandsTests : IDisposable
     }
 
     [Fact]
-    public void A_name_with_and_without_a_blank_at_the_end_is_one_item_and_is_told()
+    public void A_name_with_and_without_a_blank_at_the_end_is_one_item_and_is_reported()
     {
         var file = BasketFile.Read(Write("baskets.csv", "cream cheese ,soda\ncream cheese\nsoda"));
 
@@ -63,7 +63,7 @@ public sealed class CustomerCommandsTests : IDisposable
         StringComparison.Ordinal);
 
     [Fact]
-    public async Task Item_sets_and_rules_are_counted_and_a_limit_is_told()
+    public async Task Item_sets_and_rules_are_counted_and_a_limit_is_reported()
     {
         var path = Write("baskets.csv", "a,b\na,b\na,b,c\nc\n");
 

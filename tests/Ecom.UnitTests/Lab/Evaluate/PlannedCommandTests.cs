@@ -15,7 +15,7 @@ public sealed class PlannedCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task Who_knows_the_coming_deals_needs_less_stock_for_the_same_service()
+    public async Task Whoever_knows_the_coming_deals_needs_less_stock_for_the_same_service()
     {
         var rows = await EvaluateAsync("inventory", WriteSales(weeks: 110), "price,deal", "--horizon", "20");
 
@@ -26,7 +26,7 @@ public sealed class PlannedCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task The_effect_of_prices_and_deals_is_told()
+    public async Task The_effect_of_prices_and_deals_is_reported()
     {
         var effects = (await EvaluateAsync("prices", WriteSales(weeks: 40), "price,deal"))["all series"];
 

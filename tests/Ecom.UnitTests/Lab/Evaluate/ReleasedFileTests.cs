@@ -66,8 +66,8 @@ public sealed class ReleasedFileTests : IDisposable
     [InlineData(';', "04/01/2018;c;t;5;0", "may begin with day or month")]
     [InlineData(',', "13/04/2018,c,t,5,0\n04/13/2018,c,t,5,0", "some dates begin with the day")]
     [InlineData(',', "10:15,c,t,5,0", "a time is")]
-    public void Nothing_else_is_assumed_of_payments(char separator, string rows, string told) => Assert.Contains(
-        told,
+    public void Nothing_else_is_assumed_of_payments(char separator, string rows, string expected) => Assert.Contains(
+        expected,
         Assert.Throws<SetupException>(() => TransactionFile.Read(Write(Header.Replace(',', separator) + rows))).Message,
         StringComparison.Ordinal);
 

@@ -41,8 +41,8 @@ public sealed class SpeltFileTests : IDisposable
     [InlineData("A;2026-03-05;1;1.250\n", "1.250 may be thousands")]
     [InlineData("A,2026-03-05,1,\"1,250\"\n", "1,250 may be thousands")]
     [InlineData("A,05/03/2026,1,5\n", "05/03/2026 may begin with day or month")]
-    public void What_purchases_leave_open_is_not_guessed(string text, string told) => Assert.Contains(
-        told, Assert.Throws<SetupException>(() => PurchaseFile.Read(Write(text))).Message, StringComparison.Ordinal);
+    public void What_purchases_leave_open_is_not_guessed(string text, string why) => Assert.Contains(
+        why, Assert.Throws<SetupException>(() => PurchaseFile.Read(Write(text))).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("unique_id;t;y\na;1;1.250,5\na;2;0,25\n", 1250.5, 0.25)]

@@ -4,7 +4,7 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 
-/// <summary>The fraud service's program, deciding in memory what it is told.</summary>
+/// <summary>The fraud service's program, deciding in memory what it is sent.</summary>
 internal static class FraudReplay
 {
     private const string Service = "fraud";
@@ -14,7 +14,7 @@ internal static class FraudReplay
         ReleaseBuild.RunAsync(Path.Combine(Repository.Root, "services", Service), cancellation);
 
     /// <summary>Lets rules decide, with a model or alone.</summary>
-    /// <param name="lines">What it is told.</param>
+    /// <param name="lines">What it is sent.</param>
     /// <param name="model">File of a model; null for none.</param>
     /// <param name="cancellation">Stops it.</param>
     /// <returns>A line for each decision.</returns>
@@ -28,7 +28,7 @@ internal static class FraudReplay
             RedirectStandardOutput = true,
         })!;
         await using var stopping = cancellation.Register(process.Kill);
-        var told = Task.Run(() => Tell(process.StandardInput, lines), cancellation);
+        var writing = Task.Run(() => Tell(process.StandardInput, lines), cancellation);
         var answers = new List<string>();
         while (await process.StandardOutput.ReadLineAsync(cancellation) is { } line)
         {
@@ -41,7 +41,7 @@ internal static class FraudReplay
             throw new SetupException("The fraud service could not decide; it says above why.");
         }
 
-        await told;
+        await writing;
         return answers;
     }
 

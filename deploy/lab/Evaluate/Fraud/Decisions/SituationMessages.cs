@@ -15,7 +15,7 @@ internal static class SituationMessages
 
     /// <summary>Contract messages in the order of time: checkouts, payments, orders, disputes.</summary>
     public static IEnumerable<object> Of(IEnumerable<StagedPayment> payments) =>
-        payments.SelectMany(MessagesOf).OrderBy(told => told.At).Select(told => told.Message);
+        payments.SelectMany(MessagesOf).OrderBy(timed => timed.At).Select(timed => timed.Message);
 
     private static IEnumerable<(DateTimeOffset At, object Message)> MessagesOf(StagedPayment payment)
     {
@@ -61,7 +61,7 @@ internal static class SituationMessages
         }
     }
 
-    // What is not judged is told as history.
+    // What is not judged is sent as history.
     private static PaymentAttempted PaymentOf(StagedPayment payment) => new()
     {
         EventId = Guid.NewGuid(),
