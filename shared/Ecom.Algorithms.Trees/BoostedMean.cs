@@ -5,7 +5,7 @@ namespace Ecom.Algorithms.Trees;
 
 /// <summary>What <see cref="ShopShare"/> expects of a product, times what trees say usually comes of that.</summary>
 /// <param name="product">The product.</param>
-/// <param name="rows">What the trees are told of it.</param>
+/// <param name="rows">What the trees see of it.</param>
 /// <param name="all">Trees that know all there is.</param>
 /// <param name="before">
 /// Trees that know nothing of the days that back-tests forecast. Whoever asks about the past gets these.

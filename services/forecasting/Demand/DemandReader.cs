@@ -42,7 +42,7 @@ internal sealed class DemandReader(
         await sales.ReadLinesByDayAsync(FirstDay(origin), origin, cancellation),
         await prices.ReadCalendarAsync(FirstDay(origin), origin, cancellation))
     {
-        // What was told of a day comes before what the country says.
+        // What was entered for a day comes before what the country says.
         Events = new EventCalendar(
         [
             .. await events.ReadAsync(FirstDay(origin), 0, int.MaxValue, cancellation),

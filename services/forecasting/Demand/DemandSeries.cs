@@ -60,7 +60,7 @@ internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Sh
             days);
     }
 
-    // It ran out with its last sale, unless the shop told of stock later. What sells without stock is not out of it.
+    // It ran out with its last sale, unless the shop reported stock later. What sells without stock is not out of it.
     private static void Mark(bool[] hadNone, bool[] hadSale, StockOut stockOut, DateOnly start)
     {
         var end = Math.Min(hadNone.Length, stockOut.Back is { } back ? back.DayNumber - start.DayNumber : int.MaxValue);

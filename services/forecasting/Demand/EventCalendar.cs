@@ -16,7 +16,7 @@ internal sealed class EventCalendar(IReadOnlyList<SalesEvent> events)
     /// <summary>No events.</summary>
     public static EventCalendar None { get; } = new([]);
 
-    /// <summary>Another one when an event was told, changed or deleted.</summary>
+    /// <summary>Another one when an event was entered, changed or deleted.</summary>
     public (int Count, DateTimeOffset? ChangedAt) Version { get; } =
         (events.Count, events.Max(one => (DateTimeOffset?)one.UpdatedAt));
 

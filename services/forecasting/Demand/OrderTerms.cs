@@ -4,8 +4,8 @@ using Ecom.Forecasting.Storage;
 namespace Ecom.Forecasting.Demand;
 
 /// <summary>What decides how a product is replenished.</summary>
-/// <param name="Options">What holds where nothing was told.</param>
-/// <param name="Supply">How it is bought; null if that was not told.</param>
+/// <param name="Options">What holds where nothing was set.</param>
+/// <param name="Supply">How it is bought; null if that was not entered.</param>
 /// <param name="SoldUntil">Last day on which the catalogue sells it; null if no end is known.</param>
 internal sealed record OrderTerms(ForecastingOptions Options, ProductSupply? Supply, DateOnly? SoldUntil)
 {
@@ -15,7 +15,7 @@ internal sealed record OrderTerms(ForecastingOptions Options, ProductSupply? Sup
     /// <summary>The terms as far as a forecast reaches: the cover is shortened first, then the lead time.</summary>
     /// <param name="origin">Last day that the forecast knows.</param>
     /// <param name="horizon">Days that it reaches over.</param>
-    /// <param name="leadTimeDays">In place of the one that was told.</param>
+    /// <param name="leadTimeDays">In place of the one that was set.</param>
     public StockPolicyOptions PolicyFor(DateOnly origin, int horizon, int? leadTimeDays = null)
     {
         var review = Math.Min(Options.ReviewDays, horizon);

@@ -7,7 +7,7 @@ namespace Ecom.Forecasting.Demand;
 /// <param name="Sales">What it sold, as it is stored.</param>
 /// <param name="Series">The same, day by day.</param>
 /// <param name="Prices">What it costs, and did.</param>
-/// <param name="Supply">How it is bought; null if that was not told.</param>
+/// <param name="Supply">How it is bought; null if that was not entered.</param>
 /// <param name="Corrections">What people said of coming days.</param>
 internal sealed record ProductHistory(
     ProductSales Sales,

@@ -5,7 +5,7 @@ namespace Ecom.Forecasting.Demand;
 
 /// <summary>Holidays that a whole country has, computed for any year.</summary>
 /// <remarks>
-/// Those of single states, and days that a government gives once, are told as events. Easter: the anonymous Gregorian
+/// Those of single states, and days that a government gives once, are sent as events. Easter: the anonymous Gregorian
 /// algorithm (Meeus, "Astronomical algorithms", 1991, chapter 8).
 /// </remarks>
 internal static class PublicHolidays

@@ -14,7 +14,7 @@ internal sealed class SalesCalendar(
     // A run asks about each day of each product several times.
     private readonly ConcurrentDictionary<DateOnly, Promotion[]> _byDay = new();
 
-    /// <summary>Differs once a promotion was told, changed or deleted.</summary>
+    /// <summary>Differs once a promotion was entered, changed or deleted.</summary>
     public int Fingerprint => promotions.Aggregate(0, (hash, one) => HashCode.Combine(
         hash, one.Category, string.Join('\n', one.Products ?? []), one.FirstDay, one.LastDay, one.Discount));
 

@@ -53,7 +53,7 @@ internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
 
 /// <summary>
 /// Learns from all products, from scratch on each new day and when sales up to the last whole day, prices, categories,
-/// or told promotions and events have changed.
+/// or promotions and events have changed.
 /// </summary>
 internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandForecaster forecaster)
 {

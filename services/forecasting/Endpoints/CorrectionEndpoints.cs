@@ -43,7 +43,7 @@ internal static class CorrectionEndpoints
 
     private static async Task<Results<Ok<Correction>, ValidationProblem>> PostCorrection(
         string productId,
-        CorrectionRequest told,
+        CorrectionRequest sent,
         CorrectionStore corrections,
         ForecastStore forecasts,
         SalesStore sales,
@@ -53,12 +53,12 @@ internal static class CorrectionEndpoints
         CancellationToken cancellation)
     {
         var unknown = await sales.FindUnknownAsync([productId], cancellation);
-        if (told.ProblemOf(productId, unknown, shop.DayOf(clock.GetUtcNow())) is var (field, problem))
+        if (sent.ProblemOf(productId, unknown, shop.DayOf(clock.GetUtcNow())) is var (field, problem))
         {
             return Refused.Because(field, problem);
         }
 
-        var correction = told.As(
+        var correction = sent.As(
             Guid.CreateVersion7(), productId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
         if (!await corrections.SaveAsync(correction, cancellation))
         {
@@ -82,7 +82,7 @@ internal static class CorrectionEndpoints
     }
 }
 
-/// <summary>A correction as it is told.</summary>
+/// <summary>A correction as it is sent.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record CorrectionRequest
 {
@@ -125,7 +125,7 @@ internal sealed record CorrectionRequest
 
     /// <param name="correctionId">Its id.</param>
     /// <param name="productId">The product.</param>
-    /// <param name="by">Client of the key that told it.</param>
+    /// <param name="by">Client of the key that sent it.</param>
     /// <param name="at">When.</param>
     public Correction As(Guid correctionId, string productId, string by, DateTimeOffset at) => new()
     {

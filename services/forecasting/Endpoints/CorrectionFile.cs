@@ -9,22 +9,22 @@ internal sealed class CorrectionFile(
     PlanFile file, CorrectionStore corrections, SalesStore sales, Shop shop, TimeProvider clock)
 {
     /// <summary>Saves what can be, and refuses the other lines.</summary>
-    /// <param name="by">Client of the key that told them.</param>
+    /// <param name="by">Client of the key that sent them.</param>
     /// <param name="cancellation">Stops the work.</param>
     public async Task SaveAsync(string by, CancellationToken cancellation)
     {
-        var told = file.Read(line => (Id: line.NeededText("productId"), Correction: new CorrectionRequest
+        var sent = file.Read(line => (Id: line.NeededText("productId"), Correction: new CorrectionRequest
         {
             Factor = line.NeededFactor("factor"),
             FirstDay = line.NeededDay("firstDay"),
             LastDay = line.NeededDay("lastDay"),
             Reason = line.NeededText("reason"),
         })).ToArray();
-        string[] products = [.. told.Select(one => one.Value.Id).Distinct()];
+        string[] products = [.. sent.Select(one => one.Value.Id).Distinct()];
         var known = await corrections.ReadAsync(products, DateOnly.MinValue, cancellation);
         var unknown = await sales.FindUnknownAsync(products, cancellation);
         var now = clock.GetUtcNow();
-        foreach (var (line, (id, correction)) in told)
+        foreach (var (line, (id, correction)) in sent)
         {
             var same = known[id].FirstOrDefault(
                 one => one.FirstDay == correction.FirstDay && one.LastDay == correction.LastDay);

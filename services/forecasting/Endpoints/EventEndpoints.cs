@@ -49,19 +49,19 @@ internal static class EventEndpoints
 
     private static async Task<Results<Ok<SalesEvent>, ValidationProblem>> PutEvent(
         string eventId,
-        EventRequest told,
+        EventRequest sent,
         EventStore events,
         ForecastStore forecasts,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
     {
-        if (told.ProblemOf(eventId) is var (field, problem))
+        if (sent.ProblemOf(eventId) is var (field, problem))
         {
             return Refused.Because(field, problem);
         }
 
-        var saved = told.As(eventId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
+        var saved = sent.As(eventId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
         if (!await events.SaveAsync(saved, cancellation))
         {
             return Refused.Because("category", EventRequest.NoProduct);
@@ -84,7 +84,7 @@ internal static class EventEndpoints
     }
 }
 
-/// <summary>An event as it is told.</summary>
+/// <summary>An event as it is sent.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record EventRequest
 {
@@ -119,7 +119,7 @@ internal sealed record EventRequest
         : null;
 
     /// <param name="eventId">Its id.</param>
-    /// <param name="by">Client of the key that told it.</param>
+    /// <param name="by">Client of the key that sent it.</param>
     /// <param name="at">When.</param>
     public SalesEvent As(string eventId, string by, DateTimeOffset at) => new()
     {

@@ -48,17 +48,17 @@ internal static class MarketEndpoints
         : null;
 
     private static async Task<Results<Ok<MarketAnswer>, ValidationProblem>> PostMarketPrices(
-        MarketPriceRequest[] told,
+        MarketPriceRequest[] sent,
         MarketPriceStore market,
         Shop shop,
         CancellationToken cancellation)
     {
-        if (told.Length is 0 or > MostPrices)
+        if (sent.Length is 0 or > MostPrices)
         {
             return Refused.Because("prices", $"A list of 1 to {MostPrices}.");
         }
 
-        var seen = Array.ConvertAll(told, one => one.As(shop.BaseCurrency));
+        var seen = Array.ConvertAll(sent, one => one.As(shop.BaseCurrency));
         foreach (var (index, one) in seen.Index())
         {
             if (ProblemOf(one) is var (field, problem))

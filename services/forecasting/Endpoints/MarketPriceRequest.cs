@@ -3,7 +3,7 @@ using Ecom.Contracts.Forecasts;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What somebody else sells a product for, as it is told.</summary>
+/// <summary>What somebody else sells a product for, as it is sent.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record MarketPriceRequest
 {

@@ -58,14 +58,14 @@ internal static class MethodEndpoints
 
     private static async Task<Results<Ok<FixedMethod>, ValidationProblem>> PutMethod(
         string productId,
-        MethodRequest told,
+        MethodRequest sent,
         FixedMethodStore methods,
         SalesStore sales,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
     {
-        if (told.Method is not { } name || !DemandMethods.Names.Contains(name))
+        if (sent.Method is not { } name || !DemandMethods.Names.Contains(name))
         {
             return Refused.Because("method", $"One of {_names}.");
         }

@@ -74,9 +74,9 @@ internal static class PlanFileEndpoints
     {
         var file = await PlanFile.ReadAsync(
             request, ["kind", "firstDay"], ["id", "name", "lastDay", "category"], cancellation);
-        foreach (var (line, (id, told)) in file.Read(EventOf))
+        foreach (var (line, (id, sent)) in file.Read(EventOf))
         {
-            if (!await events.SaveAsync(told.As(id, user.Identity?.Name ?? "unknown", clock.GetUtcNow()), cancellation))
+            if (!await events.SaveAsync(sent.As(id, user.Identity?.Name ?? "unknown", clock.GetUtcNow()), cancellation))
             {
                 file.Refuse(line, "category", EventRequest.NoProduct);
             }
@@ -87,7 +87,7 @@ internal static class PlanFileEndpoints
 
     private static (string Id, EventRequest Event) EventOf(PlanLine line)
     {
-        var told = new EventRequest
+        var sent = new EventRequest
         {
             Name = line.Text("name"),
             Kind = line.NeededText("kind").ToLowerInvariant(),
@@ -95,8 +95,8 @@ internal static class PlanFileEndpoints
             LastDay = line.Day("lastDay"),
             Category = line.Text("category"),
         };
-        var id = line.IdFor(told.FirstDay);
-        return told.ProblemOf(id) is var (field, problem) ? throw new WrongFieldException(field, problem) : (id, told);
+        var id = line.IdFor(sent.FirstDay);
+        return sent.ProblemOf(id) is var (field, problem) ? throw new WrongFieldException(field, problem) : (id, sent);
     }
 
     private static async Task<Ok<FileAnswer>> PutPrices(

@@ -82,7 +82,7 @@ internal static class PriceEndpoints
     private static async Task<Results<Ok<PlannedPrice>, ValidationProblem>> PutPrice(
         string productId,
         DateOnly firstDay,
-        PriceRequest told,
+        PriceRequest sent,
         PriceStore prices,
         ForecastStore forecasts,
         Shop shop,
@@ -91,12 +91,12 @@ internal static class PriceEndpoints
         CancellationToken cancellation)
     {
         var (known, now) = (await prices.ReadAsync([productId], cancellation), clock.GetUtcNow());
-        if (told.ProblemOf(known.GetValueOrDefault(productId), firstDay, shop.DayOf(now)) is var (field, problem))
+        if (sent.ProblemOf(known.GetValueOrDefault(productId), firstDay, shop.DayOf(now)) is var (field, problem))
         {
             return Refused.Because(field, problem);
         }
 
-        var planned = told.As(productId, firstDay, user.Identity?.Name ?? "unknown", now);
+        var planned = sent.As(productId, firstDay, user.Identity?.Name ?? "unknown", now);
         await prices.PlanAsync([planned], cancellation);
         await forecasts.RequestFreshRunAsync(cancellation);
         return TypedResults.Ok(planned);
@@ -235,7 +235,7 @@ internal static class PriceEndpoints
         TypedResults.Problem(title: title, detail: detail, statusCode: StatusCodes.Status404NotFound);
 }
 
-/// <summary>A planned list price as it is told.</summary>
+/// <summary>A planned list price as it is sent.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PriceRequest
 {
@@ -254,7 +254,7 @@ internal sealed record PriceRequest
 
     /// <param name="productId">The product.</param>
     /// <param name="firstDay">The day from which on it holds.</param>
-    /// <param name="by">Client of the key that told it.</param>
+    /// <param name="by">Client of the key that sent it.</param>
     /// <param name="at">When.</param>
     public PlannedPrice As(string productId, DateOnly firstDay, string by, DateTimeOffset at) => new()
     {

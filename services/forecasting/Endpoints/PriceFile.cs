@@ -8,18 +8,18 @@ namespace Ecom.Forecasting.Endpoints;
 internal sealed class PriceFile(PlanFile file, PriceStore prices, Shop shop, TimeProvider clock)
 {
     /// <summary>Saves what can be, and refuses the other lines.</summary>
-    /// <param name="by">Client of the key that told them.</param>
+    /// <param name="by">Client of the key that sent them.</param>
     /// <param name="cancellation">Stops the work.</param>
     public async Task SaveAsync(string by, CancellationToken cancellation)
     {
         var digits = shop.MinorDigits;
-        var told = file.Read(line => (
+        var sent = file.Read(line => (
             Id: line.NeededText("productId"),
             Day: line.NeededDay("firstDay"),
             Price: new PriceRequest { Price = line.NeededMoney("price", digits) })).ToArray();
-        var known = await prices.ReadAsync([.. told.Select(one => one.Value.Id).Distinct()], cancellation);
+        var known = await prices.ReadAsync([.. sent.Select(one => one.Value.Id).Distinct()], cancellation);
         var (right, now) = (new List<PlannedPrice>(), clock.GetUtcNow());
-        foreach (var (line, (id, day, price)) in told)
+        foreach (var (line, (id, day, price)) in sent)
         {
             if (price.ProblemOf(known.GetValueOrDefault(id), day, shop.DayOf(now)) is var (field, problem))
             {

@@ -41,22 +41,22 @@ internal static class PromotionEndpoints
 
     private static async Task<Results<Ok<Promotion>, ValidationProblem>> PutPromotion(
         string promotionId,
-        PromotionRequest told,
+        PromotionRequest sent,
         PromotionStore promotions,
         ForecastStore forecasts,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
     {
-        if (told.ProblemOf(promotionId) is var (field, problem))
+        if (sent.ProblemOf(promotionId) is var (field, problem))
         {
             return Refused.Because(field, problem);
         }
 
-        var promotion = told.As(promotionId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
+        var promotion = sent.As(promotionId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
         if (await promotions.SaveAsync(promotion, cancellation) is { } why)
         {
-            return Refused.Because(told.Category is null ? "products" : "category", why);
+            return Refused.Because(sent.Category is null ? "products" : "category", why);
         }
 
         await forecasts.RequestFreshRunAsync(cancellation);
@@ -76,7 +76,7 @@ internal static class PromotionEndpoints
     }
 }
 
-/// <summary>A promotion as it is told.</summary>
+/// <summary>A promotion as it is sent.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PromotionRequest
 {
@@ -114,7 +114,7 @@ internal sealed record PromotionRequest
         : null;
 
     /// <param name="promotionId">Its id.</param>
-    /// <param name="by">Client of the key that told it.</param>
+    /// <param name="by">Client of the key that sent it.</param>
     /// <param name="at">When.</param>
     public Promotion As(string promotionId, string by, DateTimeOffset at) => new()
     {

@@ -46,6 +46,6 @@ internal static class StockEndpoints
 /// <summary>The stock of one product.</summary>
 /// <param name="ProductId">The product.</param>
 /// <param name="Name">For people.</param>
-/// <param name="Stock">Units on hand; null if the shop never told.</param>
+/// <param name="Stock">Units on hand; null if the shop never reported it.</param>
 /// <param name="Days">The last days, oldest first.</param>
 internal sealed record StockAnswer(string ProductId, string Name, int? Stock, IReadOnlyList<StockDay> Days);

@@ -42,7 +42,7 @@ internal static class SupplierEndpoints
 
     private static async Task<Results<Ok<Supplier>, ValidationProblem>> PutSupplier(
         string supplierId,
-        SupplierRequest told,
+        SupplierRequest sent,
         SupplierStore suppliers,
         ForecastStore forecasts,
         IOptions<ForecastingOptions> options,
@@ -53,12 +53,12 @@ internal static class SupplierEndpoints
         var supplier = new Supplier
         {
             SupplierId = supplierId,
-            Name = told.Name ?? supplierId,
-            LeadTimeDays = told.LeadTimeDays,
-            LeadTimeDeviation = told.LeadTimeDeviation,
-            MinimumQuantity = told.MinimumQuantity,
-            PackSize = told.PackSize,
-            OrderCost = told.OrderCost,
+            Name = sent.Name ?? supplierId,
+            LeadTimeDays = sent.LeadTimeDays,
+            LeadTimeDeviation = sent.LeadTimeDeviation,
+            MinimumQuantity = sent.MinimumQuantity,
+            PackSize = sent.PackSize,
+            OrderCost = sent.OrderCost,
             UpdatedAt = clock.GetUtcNow(),
             UpdatedBy = user.Identity?.Name ?? "unknown",
         };
@@ -96,7 +96,7 @@ internal static class SupplierEndpoints
     }
 }
 
-/// <summary>A supplier as it is told.</summary>
+/// <summary>A supplier as it is sent.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record SupplierRequest
 {

@@ -34,7 +34,7 @@ internal static class SupplyEndpoints
 
     private static async Task<Results<Ok<SupplyAnswer>, ValidationProblem>> PutSupply(
         string productId,
-        SupplyRequest told,
+        SupplyRequest sent,
         SupplyStore supplies,
         SupplierStore suppliers,
         ForecastStore forecasts,
@@ -44,24 +44,24 @@ internal static class SupplyEndpoints
         TimeProvider clock,
         CancellationToken cancellation)
     {
-        var supplier = told.Supplier is { } id ? await suppliers.FindAsync(id, cancellation) : null;
+        var supplier = sent.Supplier is { } id ? await suppliers.FindAsync(id, cancellation) : null;
         var supply = new ProductSupply
         {
             ProductId = productId,
-            Supplier = told.Supplier,
-            LeadTimeDays = told.LeadTimeDays,
-            LeadTimeDeviation = told.LeadTimeDeviation,
-            CoverDays = told.CoverDays,
-            ServiceLevel = told.ServiceLevel,
-            MinimumQuantity = told.MinimumQuantity,
-            PackSize = told.PackSize,
-            UnitCost = told.UnitCost,
-            Policy = told.Policy,
-            OrderQuantity = told.OrderQuantity,
-            LastDay = told.LastDay,
-            ShortageCost = told.ShortageCost,
-            HoldingCost = told.HoldingCost,
-            OrderCost = told.OrderCost,
+            Supplier = sent.Supplier,
+            LeadTimeDays = sent.LeadTimeDays,
+            LeadTimeDeviation = sent.LeadTimeDeviation,
+            CoverDays = sent.CoverDays,
+            ServiceLevel = sent.ServiceLevel,
+            MinimumQuantity = sent.MinimumQuantity,
+            PackSize = sent.PackSize,
+            UnitCost = sent.UnitCost,
+            Policy = sent.Policy,
+            OrderQuantity = sent.OrderQuantity,
+            LastDay = sent.LastDay,
+            ShortageCost = sent.ShortageCost,
+            HoldingCost = sent.HoldingCost,
+            OrderCost = sent.OrderCost,
             UpdatedAt = clock.GetUtcNow(),
             UpdatedBy = user.Identity?.Name ?? "unknown",
         };

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>How a product is bought, as it is told.</summary>
+/// <summary>How a product is bought, as it is sent.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record SupplyRequest
 {

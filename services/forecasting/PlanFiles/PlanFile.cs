@@ -44,10 +44,10 @@ internal sealed class PlanFile
                 continue;
             }
 
-            T told;
+            T sent;
             try
             {
-                told = read(line);
+                sent = read(line);
             }
             catch (WrongFieldException wrong)
             {
@@ -55,7 +55,7 @@ internal sealed class PlanFile
                 continue;
             }
 
-            yield return (line, told);
+            yield return (line, sent);
         }
     }
 

@@ -11,7 +11,7 @@ internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
     public static string[] Others { get; } = ["id", "name", "category", "products"];
 
     /// <summary>Saves what can be.</summary>
-    /// <param name="by">Client of the key that told them.</param>
+    /// <param name="by">Client of the key that sent them.</param>
     /// <param name="at">When.</param>
     /// <param name="cancellation">Stops between two of them.</param>
     public async Task SaveAsync(string by, DateTimeOffset at, CancellationToken cancellation)
@@ -44,7 +44,7 @@ internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
 
     private static (string Id, PromotionRequest Promotion) Of(PlanLine line)
     {
-        var told = new PromotionRequest
+        var sent = new PromotionRequest
         {
             Name = line.Text("name"),
             Discount = line.NeededShare("discount"),
@@ -53,8 +53,8 @@ internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
             Category = line.Text("category"),
             Products = line.Items("products"),
         };
-        var id = line.IdFor(told.FirstDay);
-        return told.ProblemOf(id) is var (field, problem) ? throw new WrongFieldException(field, problem) : (id, told);
+        var id = line.IdFor(sent.FirstDay);
+        return sent.ProblemOf(id) is var (field, problem) ? throw new WrongFieldException(field, problem) : (id, sent);
     }
 
     private Entry Together(IGrouping<string, (PlanLine Line, (string Id, PromotionRequest Promotion) Value)> lines)

@@ -13,19 +13,19 @@ internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, Forec
         ["name", "leadTimeDays", "leadTimeDeviation", "minimumQuantity", "packSize", "orderCost"];
 
     /// <summary>Saves what can be.</summary>
-    /// <param name="by">Client of the key that told it.</param>
+    /// <param name="by">Client of the key that sent it.</param>
     /// <param name="at">When.</param>
     /// <param name="cancellation">Stops between two lines.</param>
     public async Task SaveAsync(string by, DateTimeOffset at, CancellationToken cancellation)
     {
         var known = (await suppliers.ReadAsync(null, 0, int.MaxValue, cancellation))
             .ToDictionary(one => one.SupplierId);
-        foreach (var (line, told) in file.Read(line => Of(line, known, by, at)))
+        foreach (var (line, sent) in file.Read(line => Of(line, known, by, at)))
         {
-            var problems = await SupplyRules.ProblemsOfAsync(told, suppliers, options, cancellation);
+            var problems = await SupplyRules.ProblemsOfAsync(sent, suppliers, options, cancellation);
             if (problems.Count == 0)
             {
-                await suppliers.SaveAsync(told, cancellation);
+                await suppliers.SaveAsync(sent, cancellation);
             }
             else
             {

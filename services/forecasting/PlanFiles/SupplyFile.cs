@@ -17,7 +17,7 @@ internal sealed class SupplyFile(
     ];
 
     /// <summary>Saves what can be.</summary>
-    /// <param name="by">Client of the key that told it.</param>
+    /// <param name="by">Client of the key that sent it.</param>
     /// <param name="at">When.</param>
     /// <param name="cancellation">Stops between two lines.</param>
     public async Task SaveAsync(string by, DateTimeOffset at, CancellationToken cancellation)
@@ -26,13 +26,13 @@ internal sealed class SupplyFile(
             .ToDictionary(one => one.SupplierId);
         foreach (var (line, stated) in file.Read(line => Of(line, by, at)))
         {
-            var told = await supplies.FindOwnAsync(stated.ProductId, cancellation) is { } before
+            var sent = await supplies.FindOwnAsync(stated.ProductId, cancellation) is { } before
                 ? Keep(before, line, stated) : stated;
-            var supplier = told.Supplier is null ? null : known.GetValueOrDefault(told.Supplier);
-            var problems = SupplyRules.ProblemsOf(told, supplier?.LeadTimeDays, shop.DayOf(at), options);
+            var supplier = sent.Supplier is null ? null : known.GetValueOrDefault(sent.Supplier);
+            var problems = SupplyRules.ProblemsOf(sent, supplier?.LeadTimeDays, shop.DayOf(at), options);
             if (problems.Count == 0)
             {
-                await supplies.SaveAsync(told, cancellation);
+                await supplies.SaveAsync(sent, cancellation);
             }
             else
             {

@@ -21,7 +21,7 @@ internal sealed class DemandTotals(NpgsqlDataSource database, TimeProvider clock
           and (@category::text is null or category = @category or starts_with(category, @category || ' / '))
         """;
 
-    /// <summary>What totals can be told by.</summary>
+    /// <summary>What totals can be grouped by.</summary>
     public static IReadOnlyList<string> Groups { get; } = ["shop", "category", "day"];
 
     /// <summary>Totals of the next four weeks, the greatest first; by day in their order.</summary>

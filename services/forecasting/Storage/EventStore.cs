@@ -33,7 +33,7 @@ internal sealed class EventStore(NpgsqlDataSource database)
 
     /// <summary>Saves an event, in place of the one that had its id.</summary>
     /// <returns>False if no product is in its category.</returns>
-    public async Task<bool> SaveAsync(SalesEvent told, CancellationToken cancellation)
+    public async Task<bool> SaveAsync(SalesEvent sent, CancellationToken cancellation)
     {
         const string Sql = """
             insert into events (event_id, name, kind, category, first_day, last_day, updated_at, updated_by)
@@ -46,7 +46,7 @@ internal sealed class EventStore(NpgsqlDataSource database)
                 updated_by = excluded.updated_by
             """;
 
-        return await database.ExecuteAsync(Sql, told, cancellation) > 0;
+        return await database.ExecuteAsync(Sql, sent, cancellation) > 0;
     }
 
     /// <returns>False if there is none of this id.</returns>

@@ -9,7 +9,7 @@ internal sealed class ForecastRecords(NpgsqlDataSource database, Shop shop)
 {
     public const int KeptDays = 400;
 
-    /// <summary>What accuracy can be told by.</summary>
+    /// <summary>What accuracy can be grouped by.</summary>
     public static IReadOnlyList<string> Groups { get; } = ["shop", "category", "method", "product", "day"];
 
     /// <summary>Keeps forecasts in the connection's open transaction; of one day the newest.</summary>

@@ -263,11 +263,11 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         var before = rows.ToDictionary(row => row.ProductId);
         return forecasts.Where(forecast =>
         {
-            var told = before.GetValueOrDefault(forecast.ProductId);
+            var sent = before.GetValueOrDefault(forecast.ProductId);
             return forecast.ExpectedPrice is not null
-                && (forecast.ExpectedPrice != told.Price
-                    || forecast.Elasticity is null != told.Elasticity is null
-                    || Math.Abs(forecast.Elasticity - told.Elasticity ?? 0) > forecast.ElasticityDeviation / 2);
+                && (forecast.ExpectedPrice != sent.Price
+                    || forecast.Elasticity is null != sent.Elasticity is null
+                    || Math.Abs(forecast.Elasticity - sent.Elasticity ?? 0) > forecast.ElasticityDeviation / 2);
         });
     }
 

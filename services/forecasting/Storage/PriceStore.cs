@@ -15,7 +15,7 @@ internal sealed class PriceStore(
     private const int FewestLines = 3;
 
     /// <summary>
-    /// Sales that lowered the prices of the whole shop or of parts of it, as told and as seen in orders.
+    /// Sales that lowered the prices of the whole shop or of parts of it, as entered and as seen in orders.
     /// </summary>
     /// <param name="from">First day of the past that counts.</param>
     /// <param name="to">Last day of the past; promotions after it are planned.</param>
@@ -53,7 +53,7 @@ internal sealed class PriceStore(
             seen.ToDictionary(sale => (sale.Category, sale.Day), sale => sale.Ratio));
     }
 
-    /// <summary>Differs once a list price or a category was told or corrected.</summary>
+    /// <summary>Differs once a list price or a category was entered or corrected.</summary>
     public Task<long> ReadFingerprintAsync(CancellationToken cancellation)
     {
         const string Sql = """

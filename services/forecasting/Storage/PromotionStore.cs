@@ -120,7 +120,7 @@ internal sealed record Promotion
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>Client of the key that told it.</summary>
+    /// <summary>Client of the key that sent it.</summary>
     public required string UpdatedBy { get; init; }
 
     public bool Covers(string productId, string? category) =>

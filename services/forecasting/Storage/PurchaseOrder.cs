@@ -11,7 +11,7 @@ internal sealed record PurchaseOrder
     /// <summary>Null if the catalogue does not know the product.</summary>
     public string? Name { get; init; }
 
-    /// <summary>The supplier when it was placed, if that was told.</summary>
+    /// <summary>The supplier when it was placed, if known.</summary>
     public string? Supplier { get; init; }
 
     /// <summary>placed, partly_received, received or cancelled.</summary>

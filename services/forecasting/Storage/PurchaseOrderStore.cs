@@ -96,7 +96,7 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
             select @orderId, @ProductId, coalesce(@Supplier, supplier), coalesce(@UnitCost, unit_cost, cost), @Quantity,
                    @now, @by,
                    coalesce(@ExpectedAt, @now + make_interval(days => coalesce(lead_time_days, @leadTimeDays)))
-            from (select @ProductId as product_id) as told
+            from (select @ProductId as product_id) as sent
             left join products using (product_id)
             left join ({SupplyStore.Terms}) as terms using (product_id)
             where version is not null or exists (select from order_lines where product_id = @ProductId)

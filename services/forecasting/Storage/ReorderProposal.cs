@@ -12,7 +12,7 @@ internal sealed record ReorderProposal
     /// <summary>Null if the catalogue does not know the product.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Who sells it to the shop, if that was told.</summary>
+    /// <summary>Who sells it to the shop, if known.</summary>
     public string? Supplier { get; init; }
 
     public required int Quantity { get; init; }

@@ -117,7 +117,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
         return await database.QueryAsync<ReorderProposal>(Sql, new { state, supplier, skip, count }, cancellation);
     }
 
-    /// <summary>Accepts an open proposal. Accepting it again changes what is told again: quantity or day.</summary>
+    /// <summary>Accepts an open proposal. Accepting it again changes what is sent again: quantity or day.</summary>
     /// <param name="proposalId">Which one.</param>
     /// <param name="order">What was ordered; by default what was proposed, for the end of the lead time.</param>
     /// <param name="by">Who.</param>

@@ -27,6 +27,6 @@ internal sealed record SalesEvent
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>Client of the key that told it.</summary>
+    /// <summary>Client of the key that sent it.</summary>
     public required string UpdatedBy { get; init; }
 }

@@ -178,9 +178,9 @@ internal sealed class SalesStore
     public async Task<IReadOnlySet<string>> FindUnknownAsync(string[] productIds, CancellationToken cancellation)
     {
         const string Sql = """
-            select product_id from unnest(@productIds) as told (product_id)
-            where not exists (select from products where product_id = told.product_id)
-              and not exists (select from order_lines where product_id = told.product_id)
+            select product_id from unnest(@productIds) as sent (product_id)
+            where not exists (select from products where product_id = sent.product_id)
+              and not exists (select from order_lines where product_id = sent.product_id)
             """;
 
         var rows = await _database.QueryAsync<string>(Sql, new { productIds }, cancellation);

@@ -76,7 +76,7 @@ internal sealed record StockHealth
 
     public required string Name { get; init; }
 
-    /// <summary>Who sells it to the shop, if that was told.</summary>
+    /// <summary>Who sells it to the shop, if known.</summary>
     public string? Supplier { get; init; }
 
     /// <summary>out_of_stock, low (an order is due), overstock, unsold (nobody buys it), or healthy.</summary>

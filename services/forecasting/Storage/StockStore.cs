@@ -27,7 +27,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     private const string Upsert = $"""
         with before as (
             select active, available_from, available_until from products where product_id = @ProductId
-        ), told as (
+        ), sent as (
             insert into products (product_id, version, name, category, price, cost, active, available_from,
                 available_until, stock, stock_live, in_stock_at, told_at, told_stock)
             values (@ProductId, @Version, @Name, @Category, @Price, @Cost, @Active, @AvailableFrom,
@@ -46,30 +46,30 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
             returning product_id, in_stock_at, stock, told_at, told_stock, price, cost
         ), priced as (
             insert into price_changes (product_id, changed_at, price, cost)
-            select product_id, @ChangedAt, price, cost from told
+            select product_id, @ChangedAt, price, cost from sent
             where not exists (
                 select from (
                     select price, cost from price_changes
                     where product_id = @ProductId and changed_at <= @ChangedAt
                     order by changed_at desc limit 1) as last
-                where (last.price, last.cost) is not distinct from (told.price, told.cost))
+                where (last.price, last.cost) is not distinct from (sent.price, sent.cost))
             on conflict (product_id, changed_at) do update set price = excluded.price, cost = excluded.cost
         ), levelled as (
             insert into stock_levels (product_id, day, told_at, stock)
-            select product_id, @Day, @ReportedAt, told_stock from told where told_at = @ReportedAt
+            select product_id, @Day, @ReportedAt, told_stock from sent where told_at = @ReportedAt
             on conflict (product_id, day) do update set told_at = excluded.told_at, stock = excluded.stock
             where stock_levels.told_at <= excluded.told_at
         ), back as (
             update stock_outs set back_at = @ReportedAt
-            from told
-            where stock_outs.product_id = told.product_id and back_at is null and told_stock is distinct from 0
+            from sent
+            where stock_outs.product_id = sent.product_id and back_at is null and told_stock is distinct from 0
         ), gone as (
             insert into stock_outs (product_id, in_stock_at, out_at)
-            select product_id, in_stock_at, @ReportedAt from told where told_stock = 0
+            select product_id, in_stock_at, @ReportedAt from sent where told_stock = 0
             on conflict (product_id) where back_at is null do nothing
         )
         select exists (
-            select from told join order_lines using (product_id) cross join before
+            select from sent join order_lines using (product_id) cross join before
             where (active, available_from, available_until)
                 is distinct from (@Active, @AvailableFrom::timestamptz, @AvailableUntil::timestamptz))
         """;
@@ -85,13 +85,13 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     }
 
     /// <summary>
-    /// Keeps a product. A number that was told before is no news of the stock, unless the message says that it was told
+    /// Keeps a product. A number that was sent before is no news of the stock, unless the message says that it was sent
     /// later: most changes are of something else.
     /// </summary>
     /// <returns>Whether it is now sold on other days, and so has to be forecast again.</returns>
     public async Task<bool> UpsertAsync(ProductChanged product, CancellationToken cancellation)
     {
-        var toldAt = product.StockToldAt ?? product.ChangedAt;
+        var sentAt = product.StockToldAt ?? product.ChangedAt;
         return await database.ExecuteScalarAsync<bool>(
             Upsert,
             new
@@ -107,15 +107,15 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
                 product.AvailableUntil,
                 product.Stock,
                 product.StockToldAt,
-                ReportedAt = toldAt,
+                ReportedAt = sentAt,
                 product.ChangedAt,
-                Day = shop.DayOf(toldAt),
+                Day = shop.DayOf(sentAt),
                 Live = !product.Backfill,
             },
             cancellation);
     }
 
-    /// <summary>Lowers stock by what was sold since the shop told of it.</summary>
+    /// <summary>Lowers stock by what was sold since the shop reported it.</summary>
     public async Task FollowSalesAsync(CancellationToken cancellation)
     {
         await database.ExecuteAsync(FollowSales("true"), new { zone = shop.TimeZone.Id }, cancellation);
@@ -144,7 +144,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
             where products.product_id = left_over.product_id and stock <> remaining;
             """;
 
-    /// <summary>Stock at the end of each day, as far as it was told, and what was sold.</summary>
+    /// <summary>Stock at the end of each day, as far as it was reported, and what was sold.</summary>
     public async Task<IReadOnlyList<StockDay>> ReadDaysAsync(
         string productId, DateOnly from, DateOnly to, CancellationToken cancellation)
     {
@@ -212,7 +212,7 @@ internal sealed record StockOut
 {
     public required string ProductId { get; init; }
 
-    /// <summary>The last day before it on which the shop told that there was stock; null if it never did.</summary>
+    /// <summary>The last day before it on which the shop reported that there was stock; null if it never did.</summary>
     public DateOnly? InStock { get; init; }
 
     /// <summary>The day on which there was stock again; null if there is none yet.</summary>
@@ -224,7 +224,7 @@ internal sealed record StockDay
 {
     public required DateOnly Day { get; init; }
 
-    /// <summary>Units at its end: what the shop told last, less what was sold since; null if unknown.</summary>
+    /// <summary>Units at its end: what the shop reported last, less what was sold since; null if unknown.</summary>
     public int? Stock { get; init; }
 
     /// <summary>Units sold on that day.</summary>

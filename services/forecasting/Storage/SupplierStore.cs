@@ -137,6 +137,6 @@ internal sealed record Supplier
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>Client of the key that told it, or that named it first in a product's supply.</summary>
+    /// <summary>Client of the key that sent it, or that named it first in a product's supply.</summary>
     public required string UpdatedBy { get; init; }
 }

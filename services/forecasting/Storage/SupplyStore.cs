@@ -6,7 +6,7 @@ namespace Ecom.Forecasting.Storage;
 /// <summary>How products are bought: table <c>supply</c>, with the terms of their suppliers.</summary>
 internal sealed class SupplyStore(NpgsqlDataSource database)
 {
-    /// <summary>Query in SQL: the terms of each product of which something was told, its own before its
+    /// <summary>Query in SQL: the terms of each product for which something was set, its own before its
     /// supplier's. The cost of an order sets the cover, so it is left out where days or a policy do.</summary>
     public const string Terms = """
         select product_id, supplier, policy, order_quantity, last_day, last_day_since, unit_cost, shortage_cost,
@@ -23,16 +23,16 @@ internal sealed class SupplyStore(NpgsqlDataSource database)
         left join suppliers on supplier_id = supplier
         """;
 
-    /// <summary>What was told of a product and its supplier; null if nothing was.</summary>
+    /// <summary>What was set for a product and its supplier; null if nothing was.</summary>
     public async Task<ProductSupply?> FindAsync(string productId, CancellationToken cancellation) =>
         (await ReadAsync([productId], cancellation)).GetValueOrDefault(productId);
 
-    /// <summary>What was told of a product itself, without its supplier's terms; null if nothing was.</summary>
+    /// <summary>What was set for a product itself, without its supplier's terms; null if nothing was.</summary>
     public Task<ProductSupply?> FindOwnAsync(string productId, CancellationToken cancellation) =>
         database.QuerySingleOrDefaultAsync<ProductSupply>(
             "select * from supply where product_id = @productId", new { productId }, cancellation);
 
-    /// <summary>What was told of products and their suppliers, by id; the others are not in it.</summary>
+    /// <summary>What was set for products and their suppliers, by id; the others are not in it.</summary>
     public async Task<IReadOnlyDictionary<string, ProductSupply>> ReadAsync(
         string[] productIds, CancellationToken cancellation)
     {
@@ -115,6 +115,6 @@ internal sealed record ProductSupply
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>Client of the key that told it.</summary>
+    /// <summary>Client of the key that sent it.</summary>
     public required string UpdatedBy { get; init; }
 }

@@ -12,7 +12,7 @@ internal static class AlertKey
     // Without a reason the score alone decided.
     private const string NoReason = "score";
 
-    // What a model found is one suspicion, whichever feature told most.
+    // What a model found is one suspicion, whichever feature weighed most.
     private const string Model = "model";
 
     private static readonly EntityKind[] _kinds =

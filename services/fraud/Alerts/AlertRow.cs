@@ -5,7 +5,7 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>A row of <c>alerts</c>, and what others are told of it.</summary>
+/// <summary>A row of <c>alerts</c>, and what others get of it.</summary>
 internal sealed record AlertRow
 {
     public const string Columns = """

@@ -24,7 +24,7 @@ internal sealed record Suspicion
     /// <summary>What it did to the rings; null if nothing ties it.</summary>
     public required RingPlan? Ring { get; init; }
 
-    /// <summary>Trace that others are told in; null starts none.</summary>
+    /// <summary>Trace in which it is announced; null starts none.</summary>
     public required string? TraceParent { get; init; }
 
     /// <summary>Rings whose alerts are of the same campaign; none without one.</summary>

@@ -1,6 +1,6 @@
 namespace Ecom.Fraud.Cases;
 
-/// <summary>What happened to a case, as streams and webhooks are told.</summary>
+/// <summary>What happened to a case, as streams and webhooks get it.</summary>
 internal sealed record CaseEvent
 {
     public required Guid CaseId { get; init; }

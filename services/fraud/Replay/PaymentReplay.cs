@@ -21,7 +21,7 @@ internal sealed class PaymentReplay(ReplayJudges judges, FeatureMemory? before =
     private readonly RingMemory _rings = new(judges.Rings);
     private readonly Dictionary<string, ShopEvent> _payments = [];
 
-    /// <summary>What it has been told.</summary>
+    /// <summary>What it has taken in.</summary>
     public FeatureMemory Memory { get; } = new(FraudFeatures.Set);
 
     /// <summary>Takes a message of ingestion in.</summary>

@@ -15,7 +15,7 @@ namespace Ecom.Fraud.Replay;
 /// line, and a decision goes out for each payment that is not imported. No bus, database or web server.
 /// </summary>
 /// <remarks>
-/// An empty line begins again with what was known at the first one: what the shop sold before is told once.
+/// An empty line begins again with what was known at the first one: what the shop sold before is sent once.
 /// </remarks>
 internal static class ReplayProcess
 {

@@ -19,8 +19,8 @@ internal static class ShownReasons
             return reasons;
         }
 
-        var told = reasons.FirstOrDefault(reason => reason.Code == OfRule) ?? reasons.First(IsOfModel);
-        return [.. reasons.Where(reason => !IsOfModel(reason) || reason == told)];
+        var shown = reasons.FirstOrDefault(reason => reason.Code == OfRule) ?? reasons.First(IsOfModel);
+        return [.. reasons.Where(reason => !IsOfModel(reason) || reason == shown)];
     }
 
     private static bool IsOfModel(FraudReason reason) => reason.Code.StartsWith(OfModel, StringComparison.Ordinal);

@@ -224,9 +224,9 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
-        var told = changed.Select(row => AlertNews.Of(row.ToUpdate(change, now, by))).ToArray();
-        await EventLog.AddAsync(connection, [.. told.Select(one => one.Event)], cancellation);
-        await outbox.AddAsync(connection, [.. told.Select(one => one.Message)], cancellation);
+        var news = changed.Select(row => AlertNews.Of(row.ToUpdate(change, now, by))).ToArray();
+        await EventLog.AddAsync(connection, [.. news.Select(one => one.Event)], cancellation);
+        await outbox.AddAsync(connection, [.. news.Select(one => one.Message)], cancellation);
     }
 
     private static string WhyClosed(AlertRow row) => row.MergedInto is { } other

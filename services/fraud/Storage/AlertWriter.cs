@@ -79,12 +79,12 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         }
 
         var alertId = open.Open.AlertId;
-        var told = await JoinAsync(connection, open.Open, suspicion, cancellation);
+        var news = await JoinAsync(connection, open.Open, suspicion, cancellation);
         await NotePaymentAsync(connection, alertId, payment, cancellation);
         await EventLog.AddAsync(
-            connection, [told.Event, .. open.Merged.Select(one => one.Event), .. open.Cases], cancellation);
+            connection, [news.Event, .. open.Merged.Select(one => one.Event), .. open.Cases], cancellation);
         await outbox.AddAsync(
-            connection, [scored, told.Message, .. open.Merged.Select(one => one.Message)], cancellation);
+            connection, [scored, news.Message, .. open.Merged.Select(one => one.Message)], cancellation);
         return alertId;
     }
 
@@ -167,11 +167,11 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         var (caseId, noted) = joined
             ?? await CaseJoin.OpenAsync(connection, alert.AlertId, suspicion, cancellation);
         alert = alert with { CaseId = caseId };
-        var told = AlertNews.Of(alert, suspicion.TraceParent);
-        await InsertAsync(connection, alert, suspicion.DedupBase, told.Event.Body, cancellation);
+        var news = AlertNews.Of(alert, suspicion.TraceParent);
+        await InsertAsync(connection, alert, suspicion.DedupBase, news.Event.Body, cancellation);
         await NotePaymentAsync(connection, alert.AlertId, suspicion.Payment, cancellation);
-        await EventLog.AddAsync(connection, [told.Event, noted], cancellation);
-        await outbox.AddAsync(connection, [scored, told.Message], cancellation);
+        await EventLog.AddAsync(connection, [news.Event, noted], cancellation);
+        await outbox.AddAsync(connection, [scored, news.Message], cancellation);
         return alert.AlertId;
     }
 

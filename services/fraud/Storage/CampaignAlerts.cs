@@ -140,7 +140,7 @@ internal static class CampaignAlerts
     }
 }
 
-/// <summary>The alert of a campaign, and what others are told of those that went into it.</summary>
+/// <summary>The alert of a campaign, and what others get of those that went into it.</summary>
 /// <param name="Open">With all that the others had.</param>
 /// <param name="Merged">Updates of the others.</param>
 /// <param name="Cases">What happened to cases.</param>

@@ -60,21 +60,21 @@ internal static class CaseJoin
     }
 
     /// <summary>An event of a case, to be logged.</summary>
-    public static NewEvent EventOf(CaseEvent told) => new()
+    public static NewEvent EventOf(CaseEvent news) => new()
     {
-        EventId = PaymentIds.CaseUpdate(told.CaseId, told.Version),
-        CaseId = told.CaseId,
-        Kind = told.Change switch
+        EventId = PaymentIds.CaseUpdate(news.CaseId, news.Version),
+        CaseId = news.CaseId,
+        Kind = news.Change switch
         {
             CaseAction.Open => EventKinds.CaseOpened,
             CaseAction.Close => EventKinds.CaseClosed,
             CaseAction.Reopen => EventKinds.CaseReopened,
             _ => EventKinds.CaseUpdated,
         },
-        Version = told.Version,
-        Body = JsonSerializer.Serialize(told, JsonSerializerOptions.Web),
-        MadeBy = told.By,
-        At = told.At,
+        Version = news.Version,
+        Body = JsonSerializer.Serialize(news, JsonSerializerOptions.Web),
+        MadeBy = news.By,
+        At = news.At,
     };
 
     private static object Of(Suspicion suspicion) => new

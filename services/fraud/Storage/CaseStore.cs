@@ -132,8 +132,8 @@ internal sealed class CaseStore(
         if (isNew)
         {
             await AddNoteAsync(connection, opening.CaseId, by, opening.Note, now, cancellation);
-            var told = EventOf(row, new CaseCommand { Action = CaseAction.Open, Text = opening.Note }, by, now);
-            await EventLog.AddAsync(connection, [CaseJoin.EventOf(told)], cancellation);
+            var news = EventOf(row, new CaseCommand { Action = CaseAction.Open, Text = opening.Note }, by, now);
+            await EventLog.AddAsync(connection, [CaseJoin.EventOf(news)], cancellation);
         }
 
         await transaction.CommitAsync(cancellation);
@@ -172,8 +172,8 @@ internal sealed class CaseStore(
         }
 
         await EventLog.HoldAsync(connection, cancellation);
-        var told = EventOf(step.Next, command, by, now);
-        await EventLog.AddAsync(connection, [CaseJoin.EventOf(told)], cancellation);
+        var news = EventOf(step.Next, command, by, now);
+        await EventLog.AddAsync(connection, [CaseJoin.EventOf(news)], cancellation);
         await alerts.TellAsync(
             connection,
             touched,

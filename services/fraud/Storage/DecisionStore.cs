@@ -78,7 +78,7 @@ internal sealed class DecisionStore
         _byRequest = Groups();
 
         MessageGroups<PendingPayment> Groups() =>
-            new(MostPayments, DecideTogetherAsync, asked => asked.LockKeys, GroupsAtOnce);
+            new(MostPayments, DecideTogetherAsync, pending => pending.LockKeys, GroupsAtOnce);
     }
 
     /// <summary>The decision on a payment: a new one, or the one that was made when it came first.</summary>
@@ -88,9 +88,9 @@ internal sealed class DecisionStore
     {
         var began = _clock.GetTimestamp();
         using var span = StartSpan(payment);
-        var asked = new PendingPayment(payment, arrival);
-        await (arrival == Arrival.Bus ? _fromBus : _byRequest).WriteAsync(asked, cancellation);
-        var decision = asked.Decision!;
+        var pending = new PendingPayment(payment, arrival);
+        await (arrival == Arrival.Bus ? _fromBus : _byRequest).WriteAsync(pending, cancellation);
+        var decision = pending.Decision!;
         span?.SetTag("ecom.fraud.decision", decision.Verdict.ToString().ToLowerInvariant());
         span?.SetTag("ecom.fraud.score", decision.Score);
         Telemetry.AssessDuration.Record(_clock.GetElapsedTime(began).TotalSeconds);
@@ -100,31 +100,31 @@ internal sealed class DecisionStore
     /// <summary>What would be decided on a payment; nothing is stored or counted.</summary>
     public async Task<Decision> PreviewAsync(PaymentAttempted payment, CancellationToken cancellation)
     {
-        var asked = new PendingPayment(payment, Arrival.Request);
+        var pending = new PendingPayment(payment, Arrival.Request);
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         try
         {
-            await ReadAsync(connection, [asked], cancellation);
+            await ReadAsync(connection, [pending], cancellation);
         }
         finally
         {
             await Locks.ReleaseAsync(connection);
         }
 
-        await JudgeAsync([asked], cancellation);
-        return asked.Decision!;
+        await JudgeAsync([pending], cancellation);
+        return pending.Decision!;
     }
 
     /// <summary>Counts a payment that was decided and maybe not counted, under the same locks.</summary>
     public async Task CountAsync(PaymentAttempted payment, CancellationToken cancellation)
     {
-        var asked = new PendingPayment(payment, Arrival.Bus);
+        var pending = new PendingPayment(payment, Arrival.Bus);
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         try
         {
             // Erased meanwhile, if it is gone.
-            await ReadAsync(connection, [asked], cancellation);
-            await _writer.CountAsync(connection, [asked], cancellation);
+            await ReadAsync(connection, [pending], cancellation);
+            await _writer.CountAsync(connection, [pending], cancellation);
         }
         catch
         {
@@ -164,15 +164,15 @@ internal sealed class DecisionStore
         try
         {
             await ReadAsync(connection, round, cancellation);
-            PendingPayment[] undecided = [.. round.Where(asked => asked.Decision is null)];
+            PendingPayment[] undecided = [.. round.Where(pending => pending.Decision is null)];
             if (undecided.Length > 0)
             {
                 await JudgeAsync(undecided, cancellation);
                 await _writer.StoreAsync(
-                    connection, [.. undecided.Where(asked => !asked.IsStrangers)], cancellation);
+                    connection, [.. undecided.Where(pending => !pending.IsStrangers)], cancellation);
             }
 
-            await _writer.CountAsync(connection, [.. round.Where(asked => !asked.IsStrangers)], cancellation);
+            await _writer.CountAsync(connection, [.. round.Where(pending => !pending.IsStrangers)], cancellation);
         }
         catch
         {
@@ -188,18 +188,18 @@ internal sealed class DecisionStore
     {
         const string Decided = $"select {DecisionRow.Columns} from decisions where payment_id = any($1)";
 
-        var byId = round.ToDictionary(asked => asked.Payment.PaymentId);
-        foreach (var asked in round)
+        var byId = round.ToDictionary(pending => pending.Payment.PaymentId);
+        foreach (var pending in round)
         {
-            asked.Take(null);
+            pending.Take(null);
         }
 
         await using var batch = new NpgsqlBatch(connection);
-        Locks.Hold(batch, round.SelectMany(asked => asked.LockKeys));
+        Locks.Hold(batch, round.SelectMany(pending => pending.LockKeys));
         batch.Add(Decided, new NpgsqlParameter<string[]> { TypedValue = [.. byId.Keys] });
 
         // A browser that an erased customer shared stays another customer's.
-        var question = _erased.Ask(batch, round.Select(asked => asked.CustomerOrVisitor));
+        var question = _erased.Ask(batch, round.Select(pending => pending.CustomerOrVisitor));
         var rings = _rings.Ask(batch, round);
         await using var reader = await batch.ExecuteReaderAsync(cancellation);
         await reader.NextResultAsync(cancellation);
@@ -215,13 +215,13 @@ internal sealed class DecisionStore
         var gone = await question.ReadAsync(reader, cancellation);
         await reader.NextResultAsync(cancellation);
         var plans = await rings.ReadAsync(reader, cancellation);
-        foreach (var asked in round)
+        foreach (var pending in round)
         {
-            asked.Ring = plans.GetValueOrDefault(asked.Payment.PaymentId);
+            pending.Ring = plans.GetValueOrDefault(pending.Payment.PaymentId);
         }
 
-        foreach (var stranger in round.Where(asked =>
-            asked.Decision is null && asked.CustomerOrVisitor is { } id && gone.Contains(id)))
+        foreach (var stranger in round.Where(pending =>
+            pending.Decision is null && pending.CustomerOrVisitor is { } id && gone.Contains(id)))
         {
             Telemetry.Refused.Add(1);
             stranger.ForgetCustomer();
@@ -233,7 +233,7 @@ internal sealed class DecisionStore
     {
         var active = _generations.Active;
         var store = _online.InGeneration(active.Number);
-        var entities = round.Select(asked => PaymentVector.EntitiesOf(asked.Event)).ToArray();
+        var entities = round.Select(pending => PaymentVector.EntitiesOf(pending.Event)).ToArray();
         EntityKey[] all = [.. entities.SelectMany(keys => keys).Distinct()];
         var epoch = Task.FromResult<string?>(null);
         var read = await store.ReadAsync(all, cancellation, batch => epoch = _epochs.ReadAsync(batch));
@@ -245,18 +245,18 @@ internal sealed class DecisionStore
 
         // After the read: an epoch never comes back, so if it is still that of the generation, nothing was lost before.
         var isIntact = !active.IsLost && seen is not null && active.Epoch == seen;
-        foreach (var (asked, keys) in round.Zip(entities))
+        foreach (var (pending, keys) in round.Zip(entities))
         {
-            asked.Decide(Judge(asked, [.. keys.Select(key => states[key])], isDegraded: !isIntact));
+            pending.Decide(Judge(pending, [.. keys.Select(key => states[key])], isDegraded: !isIntact));
         }
     }
 
-    private Decision Judge(PendingPayment asked, IReadOnlyList<EntityState> states, bool isDegraded)
+    private Decision Judge(PendingPayment pending, IReadOnlyList<EntityState> states, bool isDegraded)
     {
-        var payment = asked.Payment;
+        var payment = pending.Payment;
         var vector = _events.AddTo(
-            PaymentVector.Of(asked.Event, states, _rings.FeaturesOf(asked.Ring), _countries, _shop.TimeZone),
-            asked.Event,
+            PaymentVector.Of(pending.Event, states, _rings.FeaturesOf(pending.Ring), _countries, _shop.TimeZone),
+            pending.Event,
             states);
         var inForce = _rules.Now;
         var texts = PaymentFacts.TextsOf(payment);
@@ -290,13 +290,13 @@ internal sealed class DecisionStore
             Texts = texts,
             Listed = facts.Listed,
             Shadow = inForce.ShadowsOf(facts),
-            Arrival = asked.Arrival,
+            Arrival = pending.Arrival,
             Backfill = payment.Backfill,
             Degraded = isDegraded,
             Succeeded = payment.Succeeded,
             AttemptedAt = payment.AttemptedAt,
             DecidedAt = now,
-            TraceId = asked.Trace?.TraceId.ToHexString(),
+            TraceId = pending.Trace?.TraceId.ToHexString(),
         };
     }
 }

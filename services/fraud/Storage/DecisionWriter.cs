@@ -27,22 +27,22 @@ internal sealed class DecisionWriter(
     public async Task StoreAsync(
         NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
-        var apart = round.ToLookup(asked => Raises(asked) || asked.Ring is { Changes: true });
+        var apart = round.ToLookup(pending => Raises(pending) || pending.Ring is { Changes: true });
         PendingPayment[] quiet = [.. apart[false]];
         if (quiet.Length > 0)
         {
             await using var batch = new NpgsqlBatch(connection);
             await AddAsync(batch, quiet, cancellation);
-            outbox.Add(batch, [.. quiet.Select(asked => AlertWriter.Scored(asked.Decision!, asked.Trace?.Id))]);
+            outbox.Add(batch, [.. quiet.Select(pending => AlertWriter.Scored(pending.Decision!, pending.Trace?.Id))]);
             await batch.ExecuteNonQueryAsync(cancellation);
-            Array.ForEach(quiet, asked => Measure(asked, raises: false));
+            Array.ForEach(quiet, pending => Measure(pending, raises: false));
         }
 
-        foreach (var asked in apart[true])
+        foreach (var pending in apart[true])
         {
-            var raises = Raises(asked);
-            await StoreApartAsync(connection, asked, raises, cancellation);
-            Measure(asked, raises);
+            var raises = Raises(pending);
+            await StoreApartAsync(connection, pending, raises, cancellation);
+            Measure(pending, raises);
         }
     }
 
@@ -57,9 +57,9 @@ internal sealed class DecisionWriter(
         NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var counted = new List<CountedPayment>();
-        foreach (var asked in round)
+        foreach (var pending in round)
         {
-            if (await CountedPayment.OfAsync(connection, asked, cancellation) is { } payment)
+            if (await CountedPayment.OfAsync(connection, pending, cancellation) is { } payment)
             {
                 counted.Add(payment);
             }
@@ -82,60 +82,60 @@ internal sealed class DecisionWriter(
     private async Task AddAsync(
         NpgsqlBatch batch, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
-        foreach (var asked in round)
+        foreach (var pending in round)
         {
-            var vector = await vectors.PackAsync(asked.Decision!.Vector, cancellation);
-            DecisionInsert.Add(batch, asked.Payment, asked.Decision, vector);
+            var vector = await vectors.PackAsync(pending.Decision!.Vector, cancellation);
+            DecisionInsert.Add(batch, pending.Payment, pending.Decision, vector);
         }
 
-        rings.Note(batch, round.Select(asked => asked.Ring).OfType<RingPlan>());
+        rings.Note(batch, round.Select(pending => pending.Ring).OfType<RingPlan>());
     }
 
     private async Task StoreApartAsync(
-        NpgsqlConnection connection, PendingPayment asked, bool raises, CancellationToken cancellation)
+        NpgsqlConnection connection, PendingPayment pending, bool raises, CancellationToken cancellation)
     {
         // What is written here belongs to the payment's trace, not to that of its group.
-        Activity.Current = asked.Trace;
+        Activity.Current = pending.Trace;
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        if (asked.Ring is { RingId: not null } ring)
+        if (pending.Ring is { RingId: not null } ring)
         {
             // What is one alert depends on the ring: it must not change meanwhile.
-            asked.Ring = await rings.HoldAsync(connection, ring, cancellation);
+            pending.Ring = await rings.HoldAsync(connection, ring, cancellation);
         }
 
         await using var batch = new NpgsqlBatch(connection);
-        await AddAsync(batch, [asked], cancellation);
+        await AddAsync(batch, [pending], cancellation);
         if (!raises)
         {
-            outbox.Add(batch, [AlertWriter.Scored(asked.Decision!, asked.Trace?.Id)]);
+            outbox.Add(batch, [AlertWriter.Scored(pending.Decision!, pending.Trace?.Id)]);
         }
 
         await batch.ExecuteNonQueryAsync(cancellation);
         var alertId = raises
-            ? await alerts.RaiseAsync(connection, asked.Payment, asked.Decision!, asked.Ring, cancellation)
+            ? await alerts.RaiseAsync(connection, pending.Payment, pending.Decision!, pending.Ring, cancellation)
             : (Guid?)null;
         if (!raises)
         {
-            await AlertWriter.FollowRingsAsync(connection, asked.Ring, cancellation);
+            await AlertWriter.FollowRingsAsync(connection, pending.Ring, cancellation);
         }
 
         await transaction.CommitAsync(cancellation);
-        asked.Decide(asked.Decision! with { AlertId = alertId });
+        pending.Decide(pending.Decision! with { AlertId = alertId });
     }
 
-    private bool Raises(PendingPayment asked) => asked.Decision!.Verdict != FraudDecision.Allow
-        && !asked.Payment.Backfill
-        && clock.GetUtcNow() - asked.Payment.AttemptedAt <= options.Value.LateAfter;
+    private bool Raises(PendingPayment pending) => pending.Decision!.Verdict != FraudDecision.Allow
+        && !pending.Payment.Backfill
+        && clock.GetUtcNow() - pending.Payment.AttemptedAt <= options.Value.LateAfter;
 
-    private static void Measure(PendingPayment asked, bool raises)
+    private static void Measure(PendingPayment pending, bool raises)
     {
-        var decision = asked.Decision!;
+        var decision = pending.Decision!;
         var tag = new KeyValuePair<string, object?>(
             "ecom.fraud.decision", decision.Verdict.ToString().ToLowerInvariant());
         Telemetry.Decisions.Add(1, tag, new("ecom.fraud.arrival", decision.Arrival.ToString().ToLowerInvariant()));
         Telemetry.Alerts.Add(raises ? 1 : 0, tag);
         Telemetry.Fallbacks.Add(decision.Fallback is null ? 0 : 1);
-        if (asked.Ring is { } ring)
+        if (pending.Ring is { } ring)
         {
             Telemetry.Count(ring);
         }

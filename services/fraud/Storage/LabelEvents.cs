@@ -35,17 +35,17 @@ internal static class LabelEvents
         return
         [
             .. labels.Select(label => EventsOf(events[label.PaymentId], label))
-                .Select(told => KeyValuePair.Create(told[0].Id, told)),
+                .Select(fact => KeyValuePair.Create(fact[0].Id, fact)),
         ];
     }
 
     // The first two verdicts differ, and have ids that say which they are.
     private static IReadOnlyList<ShopEvent> EventsOf(ShopEvent payment, LabelRow label)
     {
-        var told = PaymentVector.LabelOf(payment, label.Fraud, label.KnownAt);
-        told = label.Earlier < 2 ? told : told with { Id = PaymentIds.LabelAgain(label.PaymentId, label.Earlier) };
+        var fact = PaymentVector.LabelOf(payment, label.Fraud, label.KnownAt);
+        fact = label.Earlier < 2 ? fact : fact with { Id = PaymentIds.LabelAgain(label.PaymentId, label.Earlier) };
         return label is { Fraud: false, Before: true, BeforeAt: { } at }
-            ? [told, PaymentVector.LabelOf(payment, fraud: true, at) with { TakesBack = true }]
-            : [told];
+            ? [fact, PaymentVector.LabelOf(payment, fraud: true, at) with { TakesBack = true }]
+            : [fact];
     }
 }

@@ -1,7 +1,7 @@
 namespace Ecom.Algorithms.Forecasting;
 
 /// <summary>
-/// Exponential smoothing on one series, fitted before the first origin of its back-test and then told each further
+/// Exponential smoothing on one series, fitted before the first origin of its back-test and then given each further
 /// value: one fit serves all origins and the forecast.
 /// </summary>
 internal sealed class RunningSmoothing : IForecaster
@@ -19,10 +19,10 @@ internal sealed class RunningSmoothing : IForecaster
         var fitted = FittedSmoothing.Fit(series.AsSpan(0, first), season);
         (_first, _forecasts) = (first, new double[series.Length - first + 1][]);
         _forecasts[0] = fitted.Forecast(horizon);
-        for (var told = 1; told < _forecasts.Length; told++)
+        for (var sent = 1; sent < _forecasts.Length; sent++)
         {
-            fitted.Observe(series[first + told - 1]);
-            _forecasts[told] = fitted.Forecast(horizon);
+            fitted.Observe(series[first + sent - 1]);
+            _forecasts[sent] = fitted.Forecast(horizon);
         }
     }
 

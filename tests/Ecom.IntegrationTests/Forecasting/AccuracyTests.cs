@@ -12,14 +12,14 @@ namespace Ecom.IntegrationTests.Forecasting;
 public sealed class AccuracyTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task A_week_of_much_worse_forecasts_is_told_once()
+    public async Task A_week_of_much_worse_forecasts_is_announced_once()
     {
         await using var shop = await RunningForecasting.StartAsync(backends);
-        var told = new List<ModelQualityDegraded>();
+        var sent = new List<ModelQualityDegraded>();
         var bus = shop.Service.Services.GetRequiredService<IBusControl>();
         await bus.ConnectReceiveEndpoint("hears-of-falls", endpoint => endpoint.Handler<ModelQualityDegraded>(context =>
         {
-            told.Add(context.Message);
+            sent.Add(context.Message);
             return Task.CompletedTask;
         })).Ready;
         await shop.SellAsync("tea", days: 40, _ => 10);
@@ -35,8 +35,8 @@ public sealed class AccuracyTests(Backends backends) : IClassFixture<Backends>
         // 280 came in four weeks. 252 were expected of them each time but in the last week, when it was 140.
         var fall = Assert.Single(await shop.ReadAsync<List<Fall>>("/v1/accuracy/falls"));
         Assert.Equal((falls[0].FoundOn, 0.5, 0.9), (fall.FoundOn, fall.Accuracy, fall.Expected));
-        await Eventually.BeTrueAsync(() => Task.FromResult(told.Count > 0));
-        Assert.Equal(("demand", 0.5, 0.9), (told.Single().Model, told[0].Value, told[0].Expected));
+        await Eventually.BeTrueAsync(() => Task.FromResult(sent.Count > 0));
+        Assert.Equal(("demand", 0.5, 0.9), (sent.Single().Model, sent[0].Value, sent[0].Expected));
     }
 
     // One forecast a day, all compared already.

@@ -70,14 +70,14 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     [Fact]
-    public async Task An_event_is_told_changed_and_forgotten()
+    public async Task An_event_is_entered_changed_and_forgotten()
     {
         const string Path = "/v1/events/closing";
         using var ops = Shop.Service.CreateClient("ops");
         foreach (var category in new[] { "Office", "Drinks" })
         {
-            using var told = await ops.PutAsJsonAsync(Path, new { kind = "closed", firstDay = "2026-11-25", category });
-            Assert.True(told.IsSuccessStatusCode, await told.Content.ReadAsStringAsync());
+            using var sent = await ops.PutAsJsonAsync(Path, new { kind = "closed", firstDay = "2026-11-25", category });
+            Assert.True(sent.IsSuccessStatusCode, await sent.Content.ReadAsStringAsync());
         }
 
         Assert.Equal("Drinks", (await Shop.ReadAsync<JsonElement>(Path)).GetProperty("category").GetString());

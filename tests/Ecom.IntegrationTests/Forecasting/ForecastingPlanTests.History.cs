@@ -13,7 +13,7 @@ namespace Ecom.IntegrationTests.Forecasting;
 /// <summary>Plans and records of past years, and what has to read the whole catalogue.</summary>
 public sealed partial class ForecastingPlanTests
 {
-    // Twenty products are left, with the history of all. The shop never told of a delivery; p2 is bought once.
+    // Twenty products are left, with the history of all. The shop never reported a delivery; p2 is bought once.
     private const string FewProducts = """
         set local session_replication_role = replica;
         delete from products where substr(product_id, 2)::int > 20;

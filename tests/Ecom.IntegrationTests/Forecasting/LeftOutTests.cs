@@ -17,7 +17,7 @@ public sealed class LeftOutTests(Backends backends) : IClassFixture<Backends>
         await shop.ForecastAllAsync();
         Assert.Equal(new Answer(280, 0, 0, null, null, null), await ReadAsync(shop));
 
-        using var told = await shop.Service.CreateClient("ops").PutAsJsonAsync(
+        using var sent = await shop.Service.CreateClient("ops").PutAsJsonAsync(
             "/v1/promotions/first", new { discount = 0.3, firstDay = "2026-11-25", lastDay = "2026-12-01" });
         await shop.ForecastAllAsync();
 

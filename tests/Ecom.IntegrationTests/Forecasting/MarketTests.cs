@@ -43,8 +43,8 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
         for (var time = 0; time < 2; time++)
         {
             using var content = new StringContent(sheet.ToString(), Encoding.UTF8, "text/csv");
-            using var told = await Shop.Service.CreateClient("ops").PostAsync(Prices, content);
-            var file = await told.Content.ReadFromJsonAsync<JsonElement>();
+            using var sent = await Shop.Service.CreateClient("ops").PostAsync(Prices, content);
+            var file = await sent.Content.ReadFromJsonAsync<JsonElement>();
             Assert.Equal(120, file.GetProperty("taken").GetInt32());
             var wrong = Assert.Single(file.GetProperty("wrong").EnumerateArray());
             Assert.Equal("price", wrong.GetProperty("field").GetString());
@@ -73,7 +73,7 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
         await Shop.PublishAsync(seen);
         await Eventually.ReadAsync(
             () => Shop.ReadAsync<JsonElement>(Forecast),
-            told => told.GetProperty("competitors").EnumerateArray().Any(one =>
+            sent => sent.GetProperty("competitors").EnumerateArray().Any(one =>
                 one.GetProperty("competitor").GetString() == seen.Competitor
                 && one.GetProperty("price").GetInt64() == price));
     }

@@ -32,7 +32,7 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 
     [Fact]
-    public async Task Promotions_are_told_once_however_often_their_sheet_comes()
+    public async Task Promotions_are_entered_once_however_often_their_sheet_comes()
     {
         const string Sheet = """
             ID;Discount;First day;Last day;Category;Products
@@ -56,10 +56,10 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
             Assert.Contains("20% off of \"advent\" count", Reason(wrong[2]), StringComparison.Ordinal);
         }
 
-        var told = (await Shop.ReadAsync<List<PlanEntry>>("/v1/promotions")).ToDictionary(one => one.PromotionId);
-        Assert.Equal(["advent", "café"], told.Keys.Order());
-        Assert.Equal(0.2, told["advent"].Discount);
-        Assert.Equal(["pen", "tea"], told["café"].Products!);
+        var sent = (await Shop.ReadAsync<List<PlanEntry>>("/v1/promotions")).ToDictionary(one => one.PromotionId);
+        Assert.Equal(["advent", "café"], sent.Keys.Order());
+        Assert.Equal(0.2, sent["advent"].Discount);
+        Assert.Equal(["pen", "tea"], sent["café"].Products!);
 
         // Each takes days that the other one leaves.
         await PutAsync("promotions", """

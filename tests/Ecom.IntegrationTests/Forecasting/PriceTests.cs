@@ -113,8 +113,8 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
     {
         const string Planned = "/v1/products/tea/prices/2026-12-05";
         using var ops = Shop.Service.CreateClient("ops");
-        using var told = await ops.PutAsJsonAsync(Planned, new { price = 750 });
-        Assert.True(told.IsSuccessStatusCode, await told.Content.ReadAsStringAsync());
+        using var sent = await ops.PutAsJsonAsync(Planned, new { price = 750 });
+        Assert.True(sent.IsSuccessStatusCode, await sent.Content.ReadAsStringAsync());
 
         // Twice as much in the second half of four weeks.
         var forecast = await Eventually.ReadAsync(
@@ -261,8 +261,8 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
 
     private async Task TellAsync(string id, object promotion)
     {
-        using var told = await Shop.Service.CreateClient("ops").PutAsJsonAsync($"/v1/promotions/{id}", promotion);
-        Assert.True(told.IsSuccessStatusCode, await told.Content.ReadAsStringAsync());
+        using var sent = await Shop.Service.CreateClient("ops").PutAsJsonAsync($"/v1/promotions/{id}", promotion);
+        Assert.True(sent.IsSuccessStatusCode, await sent.Content.ReadAsStringAsync());
     }
 
     private async Task<JsonElement> AskAsync(string product, object change, HttpStatusCode status)

@@ -113,24 +113,24 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     {
         _shop.Clock.Now += TimeSpan.FromMinutes(1);
         var lastDay = DateOnly.FromDateTime(LastDay.Date).AddDays(-daysBack);
-        using var told = await _shop.Service.CreateClient("ops").PutAsJsonAsync(
+        using var sent = await _shop.Service.CreateClient("ops").PutAsJsonAsync(
             $"/v1/promotions/{id}",
             new { category = "Drinks", discount = 0.25, firstDay = lastDay.AddDays(-6), lastDay },
             JsonSerializerOptions.Web);
-        Assert.True(told.IsSuccessStatusCode, await told.Content.ReadAsStringAsync());
+        Assert.True(sent.IsSuccessStatusCode, await sent.Content.ReadAsStringAsync());
     }
 
     private async Task ListAsync(string product, string category, long price, int daysBack)
     {
-        var told = _shop.Product(product, stock: null) with
+        var sent = _shop.Product(product, stock: null) with
         {
             Category = category,
             Price = new Money { Amount = price, Currency = "GBP", BaseAmount = price, BaseCurrency = "GBP" },
             ChangedAt = LastDay.AddDays(-daysBack),
         };
-        await _shop.PublishAsync(told);
+        await _shop.PublishAsync(sent);
         await Eventually.BeTrueAsync(async () =>
-            await _shop.CountAsync($"products where version = {told.Version}") > 0);
+            await _shop.CountAsync($"products where version = {sent.Version}") > 0);
     }
 
     private async Task RunAsync(string sql)

@@ -19,16 +19,16 @@ public sealed class StockTests(Backends backends) : IClassFixture<Backends>
     {
         await using var shop = await StartAsync(backends);
         await shop.PublishAsync(shop.Product("tea", stock: 20));
-        var told = shop.Clock.Now;
-        await shop.PublishAsync(Order("before", "tea", 4, told.AddHours(-1)));
-        await shop.PublishAsync(Order("after", "tea", 3, told.AddHours(1)));
-        await shop.PublishAsync(Order("void", "tea", 9, told.AddHours(1)));
-        await shop.PublishAsync(Order("history", "tea", 5, told.AddHours(1)) with { Backfill = true });
+        var sent = shop.Clock.Now;
+        await shop.PublishAsync(Order("before", "tea", 4, sent.AddHours(-1)));
+        await shop.PublishAsync(Order("after", "tea", 3, sent.AddHours(1)));
+        await shop.PublishAsync(Order("void", "tea", 9, sent.AddHours(1)));
+        await shop.PublishAsync(Order("history", "tea", 5, sent.AddHours(1)) with { Backfill = true });
         await shop.PublishAsync(Cancellation("void"));
         await Eventually.BeTrueAsync(async () =>
             await shop.CountAsync("order_lines") == 4 && await shop.CountAsync("cancelled_orders") == 1
             && await shop.CountAsync("products") == 1);
-        shop.Clock.Now = told.AddDays(1);
+        shop.Clock.Now = sent.AddDays(1);
 
         Assert.Equal(17, await FollowAsync(shop));
         Assert.Equal([null, 17, 17], await ReadDaysAsync(shop));
@@ -40,7 +40,7 @@ public sealed class StockTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal([null, 17, 17], await ReadDaysAsync(shop));
 
         // A restocked product may have as many as before.
-        await shop.PublishAsync(shop.Product("tea", stock: 20) with { StockToldAt = told.AddHours(2) });
+        await shop.PublishAsync(shop.Product("tea", stock: 20) with { StockToldAt = sent.AddHours(2) });
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where stock = 20") == 1);
         Assert.Equal(20, await FollowAsync(shop));
         Assert.Equal([null, 20, 20], await ReadDaysAsync(shop));

@@ -33,9 +33,9 @@ public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backend
             () => planning.SetSupplierAsync(Assam, new SupplierTerms { OrderCost = -1 }));
         Assert.Contains("At least 0", refused.Message, StringComparison.Ordinal);
 
-        async Task AssertAsync(ProductSupply told, long? orderCost, int quantity)
+        async Task AssertAsync(ProductSupply sent, long? orderCost, int quantity)
         {
-            Assert.Equal(orderCost, (await planning.SetSupplyAsync("tea", told)).OrderCost);
+            Assert.Equal(orderCost, (await planning.SetSupplyAsync("tea", sent)).OrderCost);
             Assert.Single(await shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == quantity)));
         }
     }

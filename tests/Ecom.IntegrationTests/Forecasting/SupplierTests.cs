@@ -28,7 +28,7 @@ public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, 
         await Shop.ForecastAsync("tea", f => f.Next28Days > 83.5);
         await Shop.PublishAsync(Shop.Product("tea", stock: 5));
         using var named = await PutAsync("/v1/products/tea/supply", new { supplier = "Assam Ltd", unitCost = 250 });
-        using var told = await PutAsync(Assam, new { leadTimeDays = 12, packSize = 12 });
+        using var sent = await PutAsync(Assam, new { leadTimeDays = 12, packSize = 12 });
 
         // 13 days until it is there and 14 more that it covers are 81 units; 76 are missing, which is seven packs.
         var proposals = await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 84));
@@ -51,7 +51,7 @@ public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, 
     {
         await Shop.PublishAsync(Shop.Product("tea", stock: 5));
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products") == 1);
-        using var told = await PutAsync(Assam, new { name = "Assam", leadTimeDays = 5 });
+        using var sent = await PutAsync(Assam, new { name = "Assam", leadTimeDays = 5 });
         using var named = await PutAsync("/v1/products/tea/supply", new { supplier = "Assam Ltd" });
         var client = Shop.Service.CreateClient("ops");
         using var placed = await client.PostAsJsonAsync("/v1/purchase-orders", new { productId = "tea", quantity = 9 });

@@ -46,7 +46,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task What_is_told_while_a_run_is_at_work_counts_in_the_next()
+    public async Task What_is_entered_while_a_run_is_at_work_counts_in_the_next()
     {
         await Shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3);
@@ -65,7 +65,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task What_nobody_told_is_as_the_options_say()
+    public async Task What_nobody_set_is_as_the_options_say()
     {
         var supply = await Shop.ReadAsync<JsonElement>(Path);
 

@@ -200,8 +200,8 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
 
     private async Task TellAsync(string path, object terms)
     {
-        using var told = await Shop.Service.CreateClient("ops").PutAsJsonAsync(path, terms);
-        Assert.True(told.IsSuccessStatusCode, await told.Content.ReadAsStringAsync());
+        using var sent = await Shop.Service.CreateClient("ops").PutAsJsonAsync(path, terms);
+        Assert.True(sent.IsSuccessStatusCode, await sent.Content.ReadAsStringAsync());
         await Shop.PassAsync(0);
     }
 

@@ -67,9 +67,9 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
 
         await ExecuteAsync("delete from leases where name = 'alert-relay'");
         await using var third = await StartAsync();
-        var told = await Eventually.ReadAsync(
+        var heard = await Eventually.ReadAsync(
             () => team.ReadAsync(third), events => events.Count >= 6);
-        Assert.Equal(["p3", "p4", "p5", "p6", "p7", "p8"], told.Select(one => one.PaymentId));
+        Assert.Equal(["p3", "p4", "p5", "p6", "p7", "p8"], heard.Select(one => one.PaymentId));
 
         await Eventually.BeTrueAsync(async () =>
             await CountAsync(
@@ -80,7 +80,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
         var again = await Eventually.ReadAsync(
             () => team.ReadAsync(third), events => events.Count >= 12);
         Assert.Equal(
-            told.Select(one => (one.MessageId, one.Body.ToString())).Order(),
+            heard.Select(one => (one.MessageId, one.Body.ToString())).Order(),
             again.Select(one => (one.MessageId, one.Body.ToString())).Distinct().Order());
     }
 

@@ -19,7 +19,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>What is one alert, what the team does with it, and what it is told.</summary>
+/// <summary>What is one alert, what the team does with it, and what it receives.</summary>
 public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     private static readonly JsonSerializerOptions _json =
@@ -31,7 +31,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     private readonly HttpClient _client = fixture.First.CreateClient(Scopes.Fraud);
 
     [Fact]
-    public async Task Payments_of_one_key_at_once_on_two_replicas_are_one_alert_told_of_in_order()
+    public async Task Payments_of_one_key_at_once_on_two_replicas_are_one_alert_announced_in_order()
     {
         await CrowdAsync("crowd", 6);
         var other = fixture.Second.CreateClient(Scopes.Fraud);
@@ -42,13 +42,13 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         var alert = await ReadAsync(alertId);
         Assert.Equal((20, 20 * 5_000L, 20), (alert.Occurrences, alert.AmountAtRisk.BaseAmount, alert.Version));
         Assert.Equal(FraudSeverity.Critical, alert.Severity);
-        var told = await Eventually.ReadAsync(() => QueuedAsync(alertId), events => events.Count == 20);
-        Assert.Equal(Enumerable.Range(1, 20), told.Select(one => one.Version));
-        Assert.Equal(20, told.Select(one => one.PaymentId).Distinct().Count());
-        Assert.Equal("alert.raised.high", told[0].RoutingKey);
-        Assert.Equal("alert.updated.critical", told[^1].RoutingKey);
+        var heard = await Eventually.ReadAsync(() => QueuedAsync(alertId), events => events.Count == 20);
+        Assert.Equal(Enumerable.Range(1, 20), heard.Select(one => one.Version));
+        Assert.Equal(20, heard.Select(one => one.PaymentId).Distinct().Count());
+        Assert.Equal("alert.raised.high", heard[0].RoutingKey);
+        Assert.Equal("alert.updated.critical", heard[^1].RoutingKey);
         var escalation = Assert.Single(
-            told, one => one.Body.TryGetProperty("change", out var change) && change.GetString() == "escalated");
+            heard, one => one.Body.TryGetProperty("change", out var change) && change.GetString() == "escalated");
         Assert.Equal(10, escalation.Body.GetProperty("occurrences").GetInt32());
     }
 
@@ -153,7 +153,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
             [null, "acknowledged", "assigned", "resolved"],
             events.Select(one => one.Data.TryGetProperty("change", out var change) ? change.GetString() : null));
         Assert.Equal([null, .. Enumerable.Repeat("client-fraud", 3)], events.Select(one => one.By));
-        await Eventually.ReadAsync(() => QueuedAsync(alert.Raised.AlertId), told => told.Count == 4);
+        await Eventually.ReadAsync(() => QueuedAsync(alert.Raised.AlertId), heard => heard.Count == 4);
     }
 
     [Fact]

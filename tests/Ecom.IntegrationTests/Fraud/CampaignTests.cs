@@ -50,13 +50,13 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
         Assert.Equal(1, await CountAsync($"cases where merged_into = '{alert.CaseId}' and state = 'merged'"));
         Assert.Equal(4, await CountAsync($"alert_payments where alert_id = '{first}'"));
 
-        var told = await Eventually.ReadAsync(
+        var heard = await Eventually.ReadAsync(
             () => QueuedAsync(first.Value, second.Value), events => events.Count == 5);
         Assert.Equal(
             [(first, 1, null), (second, 1, null), (first, 2, "escalated"), (second, 2, "merged")],
-            told.Take(4).Select(one => ((Guid?)one.AlertId, one.Version, Text(one, "change"))));
-        Assert.Equal(first.ToString(), Text(told[3], "mergedInto"));
-        Assert.Equal([3, 5], told.Where(one => one.Version > 1 && one.AlertId == first)
+            heard.Take(4).Select(one => ((Guid?)one.AlertId, one.Version, Text(one, "change"))));
+        Assert.Equal(first.ToString(), Text(heard[3], "mergedInto"));
+        Assert.Equal([3, 5], heard.Where(one => one.Version > 1 && one.AlertId == first)
             .Select(one => one.Body.GetProperty("ringCustomers").GetInt32()));
 
         Assert.Equal(HttpStatusCode.Conflict, await ResolveAsync(second.Value));
@@ -65,7 +65,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     [Fact]
-    public async Task Who_works_on_a_case_keeps_it_and_a_later_alert_of_the_ring_joins_it()
+    public async Task Whoever_works_on_a_case_keeps_it_and_a_later_alert_of_the_ring_joins_it()
     {
         var first = await PayAsync("work", 1, RingFixture.Dear);
         var second = await PayAsync("work", 2, RingFixture.Dear);

@@ -218,8 +218,8 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
         }
     }
 
-    private static string PaymentOf((long Id, string Kind, string Data) told) =>
-        (string)JsonNode.Parse(told.Data)!["paymentId"]!;
+    private static string PaymentOf((long Id, string Kind, string Data) heard) =>
+        (string)JsonNode.Parse(heard.Data)!["paymentId"]!;
 
     private static async Task<List<(long Id, string Kind, string Data)>> ReadAsync(
         HttpClient client,

@@ -37,9 +37,9 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
         Assert.Equal(0.99, suspicious.Score, 6);
         Assert.Equal("model:amount", suspicious.Reasons[0].Code);
         Assert.Empty(harmless.Reasons);
-        var told = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "decides-1");
-        Assert.Equal(101, told.ModelVersion);
-        Assert.Equal(suspicious.Reasons, told.Reasons);
+        var heard = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "decides-1");
+        Assert.Equal(101, heard.ModelVersion);
+        Assert.Equal(suspicious.Reasons, heard.Reasons);
         Assert.NotNull(suspicious.AlertId);
 
         // As it was judged, so again; and one number of the vector changed shows.
@@ -53,7 +53,7 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
     }
 
     [Fact]
-    public async Task An_unusual_amount_is_told_once_and_the_decision_keeps_all_that_it_rests_on()
+    public async Task An_unusual_amount_is_named_once_and_the_decision_keeps_all_that_it_rests_on()
     {
         string[] names = ["amount_over_customer_habit", "customer_payments_1d", "amount"];
         await ServeAsync(151, PlantedFraudModel.Make(4, 0.99, 0.001, _now.AddDays(-10), names: names));
@@ -66,12 +66,12 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
 
         Assert.Equal(["model:amount_over_customer_habit", "amount_unusual"], decision.Reasons.Select(one => one.Code));
         Assert.True(await IsSameAsync("unusual-1"));
-        var told = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "unusual-1");
-        Assert.Equal("amount_unusual", Assert.Single(told.Reasons).Code);
+        var heard = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "unusual-1");
+        Assert.Equal("amount_unusual", Assert.Single(heard.Reasons).Code);
         var answer = await _client.GetFromJsonAsync<JsonElement>("/v1/decisions/unusual-1");
         var alert = await _client.GetFromJsonAsync<JsonElement>($"/v1/alerts/{decision.AlertId}");
         Assert.All([answer, alert.GetProperty("raised")], one => Assert.Equal(
-            told.Reasons, one.GetProperty("reasons").Deserialize<FraudReason[]>(JsonSerializerOptions.Web)));
+            heard.Reasons, one.GetProperty("reasons").Deserialize<FraudReason[]>(JsonSerializerOptions.Web)));
     }
 
     [Fact]
@@ -130,8 +130,8 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
 
         Assert.Equal((FraudDecision.Allow, null), (decision.Verdict, decision.Opinion));
         Assert.Equal("Too many false alarms.", decision.Fallback);
-        var told = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "suspended-1");
-        Assert.Equal("Too many false alarms.", told.Fallback);
+        var heard = await fixture.HearAsync<PaymentScored>(scored => scored.PaymentId == "suspended-1");
+        Assert.Equal("Too many false alarms.", heard.Fallback);
         Assert.True(await IsSameAsync("suspended-1"));
         Assert.Equal(HttpStatusCode.NoContent, await PostAsync("resume", 401, "Looked at it."));
         await FallbackAsync(null);
@@ -218,7 +218,7 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
     }
 
     [Fact]
-    public async Task Scores_are_judged_by_the_labels_that_arrived_and_training_is_told()
+    public async Task Scores_are_judged_by_the_labels_that_arrived_and_training_hears_of_it()
     {
         await ServeAsync(701, Model());
         var at = _now.AddDays(-4);
@@ -243,11 +243,11 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
         await fixture.First.Services.GetRequiredService<QualityStore>().MeasureAsync(_now, CancellationToken.None);
         await fixture.First.Services.GetRequiredService<QualityStore>().MeasureAsync(_now, CancellationToken.None);
 
-        var told = await fixture.HearAsync<ModelOutcomesMeasured>(measured => measured.Version == 701);
-        Assert.Equal(("fraud", 10, 3), (told.Model, told.SampleSize, told.Metrics["frauds"]));
+        var heard = await fixture.HearAsync<ModelOutcomesMeasured>(measured => measured.Version == 701);
+        Assert.Equal(("fraud", 10, 3), (heard.Model, heard.SampleSize, heard.Metrics["frauds"]));
         Assert.Equal(
             ((2 * (0.99 - 1) * (0.99 - 1)) + (0.99 * 0.99) + ((0.001 - 1) * (0.001 - 1)) + (6 * 0.001 * 0.001)) / 10,
-            told.Metrics["brier"],
+            heard.Metrics["brier"],
             6);
         var outcomes = (await _client.GetFromJsonAsync<JsonElement>("/v1/models")).GetProperty("outcomes");
         Assert.Contains(outcomes.EnumerateArray(), row => row.GetProperty("version").GetInt32() == 701);

@@ -70,7 +70,7 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
     [Theory]
     [InlineData(3, "Review")]
     [InlineData(2, "Allow")]
-    public async Task Who_sends_everything_back_is_looked_at(int sentBack, string decision)
+    public async Task Whoever_sends_everything_back_is_looked_at(int sentBack, string decision)
     {
         var customer = $"returns-{sentBack}";
         for (var i = 0; i < 3; i++)

@@ -185,7 +185,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     [InlineData(null, "", HttpStatusCode.Unauthorized)]
     [InlineData(Scopes.Ops, "?from=2001-01-02T00:00:00Z&to=2001-01-02T00:00:00Z", HttpStatusCode.BadRequest)]
     [InlineData(Scopes.Ops, "?from=yesterday", HttpStatusCode.BadRequest)]
-    public async Task Who_may_not_and_who_asks_wrongly_gets_nothing(string? scope, string query, HttpStatusCode status)
+    public async Task Forbidden_and_wrong_requests_get_nothing(string? scope, string query, HttpStatusCode status)
     {
         using var client = fixture.First.CreateClient(scope);
         using var answer = await client.GetAsync($"/v1/history/payments{query}");

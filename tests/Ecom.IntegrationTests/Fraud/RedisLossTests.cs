@@ -267,7 +267,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await Eventually.ReadAsync(() => Task.FromResult(_consumed.Count), count => count == first + 12);
     }
 
-    // Returns when Redis is told a further one.
+    // Returns when Redis is given a further one.
     private async Task PositionAsync()
     {
         var last = await ScalarAsync("select last_value from positions");

@@ -56,7 +56,7 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task Who_paid_before_there_were_rings_is_known_and_tied_by_the_next_payment()
+    public async Task Whoever_paid_before_there_were_rings_is_known_and_tied_by_the_next_payment()
     {
         var database = await backends.CreateEmptyDatabaseAsync("fraud");
         OldDatabase.MigrateTo("008", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);

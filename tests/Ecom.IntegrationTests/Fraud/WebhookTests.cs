@@ -82,8 +82,8 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         Assert.Equal(
             first!.Signature,
             WebhookSignature.Of([secret], DateTimeOffset.FromUnixTimeSeconds(SecondsOf(first)), first.Body));
-        var told = JsonNode.Parse(first.Body)!;
-        Assert.Equal(("alert.raised", "one-3"), ((string)told["kind"]!, (string)told["data"]!["paymentId"]!));
+        var heard = JsonNode.Parse(first.Body)!;
+        Assert.Equal(("alert.raised", "one-3"), ((string)heard["kind"]!, (string)heard["data"]!["paymentId"]!));
         await StateAsync(ok, "delivered", 1);
 
         for (var attempts = 1; attempts <= 10; attempts++)

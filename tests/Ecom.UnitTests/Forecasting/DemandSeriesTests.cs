@@ -23,7 +23,7 @@ public sealed class DemandSeriesTests
     }
 
     [Fact]
-    public void Stock_that_the_shop_told_of_after_the_last_sale_was_there_to_be_bought() =>
+    public void Stock_that_the_shop_reported_after_the_last_sale_was_there_to_be_bought() =>
         Assert.Equal([4, 0, 0], Series([(0, 4)], origin: 3, Out(inStock: 2, back: null)));
 
     [Fact]

@@ -13,12 +13,12 @@ public sealed class EventLearningTests
     [Fact]
     public void What_an_event_does_is_learnt_and_taken_out_of_the_past()
     {
-        SalesEvent[] told = [Event("Fair", "other", 100), Event("Fair", "other", 465), Event("Easter", "holiday", 200)];
-        var calendar = new EventCalendar(told);
+        SalesEvent[] sent = [Event("Fair", "other", 100), Event("Fair", "other", 465), Event("Easter", "holiday", 200)];
+        var calendar = new EventCalendar(sent);
         var effects = Learn(calendar, products: 40, day => day is 100 or 465 ? 3 : day == 200 ? 0.4 : 1);
 
-        Assert.InRange(effects.Of(told[0]), 2.5, 3.1);
-        Assert.InRange(effects.Of(told[2]), 0.35, 0.55);
+        Assert.InRange(effects.Of(sent[0]), 2.5, 3.1);
+        Assert.InRange(effects.Of(sent[2]), 0.35, 0.55);
         Assert.Equal(1, effects.Of(null));
 
         double[] units = [.. Enumerable.Range(0, 21).Select(day => day == 10 ? 99.0 : day % 7)];
@@ -30,11 +30,11 @@ public sealed class EventLearningTests
     [Fact]
     public void Where_little_is_known_an_event_does_little()
     {
-        SalesEvent[] told = [Event("Fair", "other", 100)];
+        SalesEvent[] sent = [Event("Fair", "other", 100)];
 
         // One product that sells once a week tells nothing of one day.
-        Assert.InRange(Learn(new EventCalendar(told), products: 1, day => day == 100 ? 3 : 1).Of(told[0]), 0.7, 1.4);
-        Assert.Equal(1, EventEffects.None.Of(told[0]));
+        Assert.InRange(Learn(new EventCalendar(sent), products: 1, day => day == 100 ? 3 : 1).Of(sent[0]), 0.7, 1.4);
+        Assert.Equal(1, EventEffects.None.Of(sent[0]));
         Assert.Equal(0, EventEffects.None.Of(Event("Stocktaking", SalesEvent.Closed, 3)));
     }
 

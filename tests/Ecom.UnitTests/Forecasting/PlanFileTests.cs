@@ -31,9 +31,9 @@ public sealed class PlanFileTests
         foreach (var bytes in saved)
         {
             var file = await ReadAsync(bytes);
-            var (_, told) = Assert.Single(file.Read(Of));
+            var (_, sent) = Assert.Single(file.Read(Of));
 
-            Assert.Equal(("café", 0.2, new DateOnly(2027, 12, 25), 1200), told);
+            Assert.Equal(("café", 0.2, new DateOnly(2027, 12, 25), 1200), sent);
             Assert.Empty(file.Answer().Wrong);
         }
     }

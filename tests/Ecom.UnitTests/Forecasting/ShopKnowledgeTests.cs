@@ -7,7 +7,7 @@ namespace Ecom.UnitTests.Forecasting;
 public sealed class ShopKnowledgeTests
 {
     [Fact]
-    public void The_model_is_told_the_price_promotion_and_holiday_of_each_day()
+    public void The_model_is_given_the_price_promotion_and_holiday_of_each_day()
     {
         DateOnly[] days = [.. Enumerable.Range(23, 3).Select(day => new DateOnly(2026, 12, day))];
         var prices = new ProductPrices

@@ -38,7 +38,7 @@ public sealed class EventCountTests
     }
 
     [Fact]
-    public void A_name_that_is_not_counted_is_told()
+    public void A_name_that_is_not_counted_is_reported()
     {
         var definition = new RuleDefinition
         {

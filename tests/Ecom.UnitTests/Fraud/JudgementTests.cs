@@ -92,12 +92,12 @@ public sealed class JudgementTests
     [InlineData(
         "model:amount_over_customer_max model:amount model:amount_over_customer_habit",
         "model:amount_over_customer_max model:amount")]
-    public void Of_reasons_that_compare_the_amount_with_the_customers_past_one_is_told(string codes, string told)
+    public void Of_reasons_that_compare_the_amount_with_the_customers_past_one_is_shown(string codes, string heard)
     {
         FraudReason[] reasons =
             [.. codes.Split(' ').Select(code => new FraudReason { Code = code, Text = "", Value = 1, Threshold = 1 })];
 
-        Assert.Equal(told.Split(' '), ShownReasons.Of(reasons).Select(reason => reason.Code));
+        Assert.Equal(heard.Split(' '), ShownReasons.Of(reasons).Select(reason => reason.Code));
     }
 
     private static Assessment Ask(long amount) =>

@@ -22,7 +22,7 @@ public sealed class RuleLifeTests
     }
 
     [Fact]
-    public void Who_is_alone_may_approve_what_they_wrote()
+    public void Whoever_is_alone_may_approve_what_they_wrote()
     {
         Draft("ann");
 

@@ -51,7 +51,7 @@ public sealed class RuleMatchingTests
     });
 
     [Fact]
-    public void A_name_in_braces_that_is_no_feature_is_told() => Assert.Equal(
+    public void A_name_in_braces_that_is_no_feature_is_reported() => Assert.Equal(
         ["There is no {ip_contry}. Did you mean {ip_country}?"],
         RuleMatching.Problems("Paid {value} of {threshold} from {ip_contry}, card from {card_country}."));
 

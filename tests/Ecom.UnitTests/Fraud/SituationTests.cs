@@ -52,9 +52,9 @@ public sealed class SituationTests(ITestOutputHelper output)
     private async Task<IReadOnlyList<SituationFigures>> DecideAsync(int variations, FraudModel? model = null)
     {
         var trial = new SituationTrial(Seed, variations);
-        using var told = new StringReader(string.Join('\n', trial.Lines()));
+        using var heard = new StringReader(string.Join('\n', trial.Lines()));
         await using var answers = new StringWriter();
-        await ReplayProcess.RunAsync(ReplayJudges.Of(new FraudOptions(), model), told, answers);
+        await ReplayProcess.RunAsync(ReplayJudges.Of(new FraudOptions(), model), heard, answers);
         var rows = trial.Read(answers.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries));
         foreach (var row in rows)
         {

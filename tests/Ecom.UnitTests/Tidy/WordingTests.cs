@@ -44,10 +44,6 @@ public sealed class WordingTests
         Word("^(?-i:Who) [a-z]+", "whoever"),
     ];
 
-    // Folders that are held to the first list only.
-    private static readonly Regex _exempt = new(
-        "^(services/(forecasting|fraud)|shared/Ecom.Algorithms/Forecasting|tests/[^/]+/(Forecasting|Fraud))/");
-
     [Fact]
     public void No_page_message_or_comment_has_a_stilted_word() => Guard.Holds(
     [
@@ -87,10 +83,7 @@ public sealed class WordingTests
             : file.Syntax.DescendantTokens().Where(IsText).Select(token => (FullSpan: token.Span, token.Text));
         var names = file.Syntax.DescendantTokens().Where(token => token.IsKind(SyntaxKind.IdentifierToken))
             .DistinctBy(token => token.Text).Select(token => (FullSpan: token.Span, Text: WordsOf(token.Text)));
-        var prose = comments.Concat(texts).ToArray();
-        return _exempt.IsMatch(file.Path)
-            ? Find(_stilted, prose)
-            : Find([.. _stilted, .. _stiltedInCode], prose).Concat(Find(_stiltedInNames, names));
+        return Find([.. _stilted, .. _stiltedInCode], [.. comments, .. texts]).Concat(Find(_stiltedInNames, names));
 
         IEnumerable<string> Find((Regex, string)[] words, IEnumerable<(TextSpan FullSpan, string Text)> places) =>
             places.SelectMany(found => Stilted(words, file.Path, LineOf(file, found.FullSpan), found.Text));
