@@ -13,12 +13,27 @@ internal sealed class FirstDecisions(SystemClient client)
     private static readonly TimeSpan _patience = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(500);
 
+    private static readonly Served _lists = new(
+        "recommendation lists",
+        "recommendation",
+        "recommendation",
+        "/v1/recommendations",
+        answer => answer["model"]?["version"]);
+
+    // Null, which is no version, while customers wait for theirs.
+    private static readonly Served _segments = new(
+        "segments",
+        "segments",
+        "profiling",
+        "/v1/segments",
+        answer => answer["customersWaiting"]?.GetValue<long>() == 0 ? answer["modelVersion"] : null);
+
     /// <exception cref="SetupException">Something is not there after five minutes; says what.</exception>
     public async Task PrepareAsync(Action<string> report, CancellationToken cancellation)
     {
         await client.PostAsync("forecasting", "/v1/forecast-runs", null, cancellation);
-        await WaitAsync("recommendation lists of the champion", ListsServeAsync, report, cancellation);
-        await WaitAsync("segments of the champion", SegmentsServeAsync, report, cancellation);
+        await AwaitChampionAsync(_lists, report, cancellation);
+        await AwaitChampionAsync(_segments, report, cancellation);
 
         // Segments have rules of their own.
         await client.PostAsync("profiling", "/v1/rule-runs", null, cancellation);
@@ -28,34 +43,24 @@ internal sealed class FirstDecisions(SystemClient client)
         Task<bool> ForecastsFinishedAsync() => FinishedAsync("forecasting", "/v1/forecast-runs", cancellation);
 
         Task<bool> RulesFinishedAsync() => FinishedAsync("profiling", "/v1/rule-runs", cancellation);
-
-        Task<bool> ListsServeAsync() => ServesChampionAsync(
-            "recommendation",
-            "recommendation",
-            "/v1/recommendations",
-            answer => answer["model"]?["version"],
-            cancellation);
-
-        // Null, which is no version, while customers wait for theirs.
-        Task<bool> SegmentsServeAsync() => ServesChampionAsync(
-            "segments",
-            "profiling",
-            "/v1/segments",
-            answer => answer["customersWaiting"]?.GetValue<long>() == 0 ? answer["modelVersion"] : null,
-            cancellation);
     }
 
-    private async Task<bool> ServesChampionAsync(
-        string model,
-        string service,
-        string path,
-        Func<JsonNode, JsonNode?> versionOf,
-        CancellationToken cancellation)
+    private async Task AwaitChampionAsync(Served served, Action<string> report, CancellationToken cancellation)
     {
-        var champion = await client.GetAsync("training", $"/v1/models/{model}/champion", cancellation);
-        var answer = await client.GetAsync(service, path, cancellation);
-        return champion is null
-            || (answer is not null && versionOf(answer)?.GetValue<int>() == champion["version"]?.GetValue<int>());
+        if (await ChampionAsync() is null)
+        {
+            report($"no {served.What}: there is no champion yet");
+            return;
+        }
+
+        await WaitAsync($"{served.What} of the champion", ServesAsync, report, cancellation);
+
+        async Task<int?> ChampionAsync() =>
+            (int?)(await client.GetAsync("training", $"/v1/models/{served.Model}/champion", cancellation))?["version"];
+
+        async Task<bool> ServesAsync() =>
+            await client.GetAsync(served.Service, served.Path, cancellation) is { } answer
+            && (int?)served.VersionOf(answer) == await ChampionAsync();
     }
 
     private async Task<bool> FinishedAsync(string service, string path, CancellationToken cancellation)
@@ -81,4 +86,7 @@ internal sealed class FirstDecisions(SystemClient client)
 
         report($"{what} are there");
     }
+
+    private sealed record Served(
+        string What, string Model, string Service, string Path, Func<JsonNode, JsonNode?> VersionOf);
 }

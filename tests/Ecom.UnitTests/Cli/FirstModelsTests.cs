@@ -47,6 +47,18 @@ public sealed class FirstModelsTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task What_has_no_champion_is_not_said_to_be_there()
+    {
+        using var client = new SystemClient(await _system.StartAsync());
+        var said = new List<string>();
+
+        await new FirstDecisions(client).PrepareAsync(said.Add, default);
+
+        Assert.Contains("no segments: there is no champion yet", said);
+        Assert.DoesNotContain("segments of the champion are there", said);
+    }
+
+    [Fact]
     public async Task The_baseline_of_the_demo_gets_the_options_that_it_shares_with_the_trees()
     {
         (_system.Ends[Trees], _system.Ends[Logistic]) = (Refused, Promoted);
