@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Pack;
@@ -63,6 +64,8 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         using var client = new SystemClient(new InstanceDirectory(_instance));
         await ImportAsync(client);
         Say("imported and trained");
+        await DemoAsync();
+        Say("ran the demo");
         await Eventually.ReadAsync(
             () => client.GetAsync("recommendation", "/v1/recommendations?placement=home&count=3", default),
             answer => answer!["items"]!.AsArray().Count == 3);
@@ -88,21 +91,38 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
     // With no further step, what has enough data is served, and the rest says what it lacks.
     private static async Task ImportAsync(SystemClient client)
     {
-        var file = Path.Combine(_packages, "orders.csv");
-        await File.WriteAllLinesAsync(file,
-        [
-            "Order ID,Order Date,Customer ID,SKU,Quantity,Unit Price",
-            .. Enumerable.Range(0, 120).SelectMany(customer => Enumerable.Range(0, customer % 2 == 0 ? 1 : 5).Select(
-                order => $"o-{customer}-{order},{DateTime.UtcNow.AddDays(-2 - order - (customer % 7)):s},"
-                    + $"buyer-{customer},tea-{order},1,{(customer % 2 == 0 ? 3 : 40)}")),
-        ]);
-
-        var said = await EcomAsync("import", file, "--yes");
+        var said = await EcomAsync("import", await WriteOrdersAsync("o"), "--yes");
 
         Assert.Matches("The shop can use now: .*forecasts.*segments", said);
         Assert.Matches("fraud checks that learn: trainer fraud-trees: .*frauds are known", said);
         Assert.Equal(1, (int?)(await client.GetAsync("profiling", "/v1/segments", default))!["modelVersion"]);
         Assert.NotNull(await client.GetAsync("forecasting", "/v1/products/tea-0/forecast", default));
+    }
+
+    private static async Task DemoAsync()
+    {
+        var file = Path.Combine(_packages, "demo.json");
+
+        var said = await EcomAsync("demo", "--data", await WriteOrdersAsync("d"), "--keep-dates", "--json", file);
+
+        var summary = JsonNode.Parse(await File.ReadAllTextAsync(file))!;
+        Assert.NotEmpty(summary["recommendations"]!["items"]!.AsArray());
+        Assert.NotEmpty(summary["forecasts"]!.AsArray());
+        Assert.NotNull(summary["profile"]);
+        Assert.Contains("segments of the champion are there", said, StringComparison.Ordinal);
+    }
+
+    private static async Task<string> WriteOrdersAsync(string name)
+    {
+        var file = Path.Combine(_packages, $"{name}.csv");
+        await File.WriteAllLinesAsync(file,
+        [
+            "Order ID,Order Date,Customer ID,SKU,Quantity,Unit Price",
+            .. Enumerable.Range(0, 120).SelectMany(customer => Enumerable.Range(0, customer % 2 == 0 ? 1 : 5).Select(
+                order => $"{name}-{customer}-{order},{DateTime.UtcNow.AddDays(-2 - order - (customer % 7)):s},"
+                    + $"buyer-{customer},tea-{order},1,{(customer % 2 == 0 ? 3 : 40)}")),
+        ]);
+        return file;
     }
 
     private static async Task<string> EcomAsync(params string[] arguments)
