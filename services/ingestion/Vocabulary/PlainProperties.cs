@@ -41,7 +41,8 @@ internal sealed class PlainProperties(PersonalData personal)
 
     private void Add(string name, JsonElement value, int depth, Dictionary<string, string> kept, List<string> left)
     {
-        if (value.ValueKind == JsonValueKind.Object && depth < DeepestName && !PersonalValues.IsPersonal(name))
+        var own = name[(name.LastIndexOf('.') + 1)..];
+        if (value.ValueKind == JsonValueKind.Object && depth < DeepestName && !PersonalValues.IsPersonal(own))
         {
             var inside = new Fields(value, name, new Fault());
             foreach (var inner in inside.Names())
@@ -50,7 +51,7 @@ internal sealed class PlainProperties(PersonalData personal)
             }
         }
         else if (kept.Count < Most && name.Length <= CleanText.LongestId && CleanText.Clean(name) is { } clean
-            && TextOf(name[(name.LastIndexOf('.') + 1)..], value) is { } text)
+            && TextOf(own, value) is { } text)
         {
             kept[clean] = CleanText.Cut(text, CleanText.LongestDescription);
         }

@@ -82,8 +82,22 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
             "user_id":"g-lead","events":[{"name":"lead","params":{"user_data":{"sha256_phone_number":"{{Hash}}"} } }]
             """);
 
-        Assert.Equal(["$.properties.user_data.sha256_phone_number property_not_kept"], ignored);
+        Assert.Equal(["$.properties.user_data property_not_kept"], ignored);
         Assert.DoesNotContain(Hash, (await BodyAsync("g-lead")).ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task What_is_personal_is_recognised_inside_other_properties_too()
+    {
+        var ignored = await SendAsync("""
+            "user_id":"g-deep","events":[{"name":"lead","params":{
+              "contact":{"phone_number":"015112345678","address":{"postal_code":"10115"},"kind":"trade"} } }]
+            """);
+
+        var kept = (await BodyAsync("g-deep")).GetProperty("properties");
+        Assert.Equal(["$.properties.contact.address property_not_kept"], ignored);
+        Assert.Equal(["contact.kind", "contact.phone_number"], kept.EnumerateObject().Select(one => one.Name).Order());
+        Assert.Matches("^[0-9a-f]{32}$", TextOf(kept, "contact.phone_number"));
     }
 
     private static string? TextOf(JsonElement parent, string name) => parent.GetProperty(name).GetString();
