@@ -26,7 +26,7 @@ public sealed record ProductForecast(
     /// <summary>The method that a planner has fixed; null if back-tests choose.</summary>
     public string? FixedMethod { get; init; }
 
-    /// <summary>Units sold so far on the day after the origin; null unless they have raised the forecast.</summary>
+    /// <summary>Units sold so far on the day after the origin; null unless they raised it or are its first.</summary>
     public int? UnitsToday { get; init; }
 
     /// <summary>When it was made.</summary>

@@ -27,7 +27,7 @@ internal sealed class LatestLearning(DemandReader demand, ShopModel shopModel) :
     public void Dispose() => _turn.Dispose();
 
     private LearntShop? Find(long runId, DateOnly origin) =>
-        _latest is { } latest && (latest.RunId > runId || (latest.RunId, latest.Origin) == (runId, origin))
+        _latest is { } latest && (latest.RunId > runId || (latest.RunId == runId && latest.Origin >= origin))
             ? latest
             : null;
 

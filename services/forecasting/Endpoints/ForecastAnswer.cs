@@ -23,7 +23,7 @@ internal sealed record ForecastAnswer
     /// <summary>Last whole day of sales that it knows.</summary>
     public required DateOnly Origin { get; init; }
 
-    /// <summary>Units sold so far on the day after it; null unless they have raised the forecast.</summary>
+    /// <summary>Units sold so far on the day after it; null unless they raised it or are its first.</summary>
     public int? UnitsToday { get; init; }
 
     public required DateTimeOffset ForecastedAt { get; init; }

@@ -18,9 +18,10 @@ internal static class ForecastEndpoints
             .WithSummary("Expected demand of a product, day by day, with 80 % and 95 % intervals and the back-test.")
             .WithDescription("daysOfUnknownEffect have a promotion or a planned price that the forecast cannot count "
                 + "with; warning says why. ordersSetAside names the ten largest one-off orders that it leaves out. "
-                + "Live orders and cancellations update it within seconds, without learning again. Today counts once "
-                + "it has sold clearly more than was expected of the whole day, or is the product's first day; "
-                + "unitsToday says so. Accuracy is judged by forecasts without these updates.")
+                + "Live orders and cancellations update it without learning again: within seconds, but later during "
+                + "a run or when hundreds of products sell at once. unitsToday is set once today has sold clearly "
+                + "more than was expected of the whole day, which raises the forecast, and on the product's first "
+                + "day. Accuracy is judged by forecasts without these updates.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/plot", GetPlot)

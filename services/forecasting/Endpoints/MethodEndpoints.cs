@@ -24,7 +24,7 @@ internal static class MethodEndpoints
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/products/{productId}/method", PutMethod)
             .WithName(nameof(PutMethod))
-            .WithSummary("Fixes the method of a product. Its forecast and proposal follow within seconds.")
+            .WithSummary("Fixes the method of a product. Its forecast and proposal follow as after a sale.")
             .WithDescription($"method is one of {_names}. The first three are learnt from the whole shop, and at most "
                 + "one applies to a product at a time; while the fixed one does not, back-tests choose and the "
                 + "forecast has a warning. arima, mstl and combined add tenths of a second per product to each run.")
