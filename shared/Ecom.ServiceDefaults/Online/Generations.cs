@@ -170,6 +170,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         var lost = await connection.ExecuteAsync(Lose, new { epoch }, cancellation);
         await connection.ExecuteAsync(Restart, new { epoch }, cancellation);
         await transaction.CommitAsync(cancellation);
+        await connection.CloseAsync();
         await RefreshAsync(cancellation);
         return lost > 0;
     }
