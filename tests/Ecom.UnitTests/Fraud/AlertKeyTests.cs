@@ -34,7 +34,7 @@ public sealed class AlertKeyTests
     }
 
     [Fact]
-    public void The_key_that_others_see_has_the_begin_of_the_window()
+    public void The_key_that_others_see_has_the_start_of_the_window()
     {
         var start = new DateTimeOffset(2026, 3, 1, 12, 1, 30, 250, TimeSpan.FromHours(2));
         Assert.Equal("device:d|device_ring|2026-03-01T10:01:30.25Z", AlertKey.Of("device:d|device_ring", start));
