@@ -13,6 +13,7 @@ internal static partial class PersonalValues
         "firstName", "lastName", "first_name", "last_name", "full_name", "fullName", "username", "address", "street",
         "birthday", "date_of_birth", "iban", "account_number", "cvv", "cvc", "password", "token",
         "sha256_email_address", "sha256_phone_number", "user_data",
+        "billing_address", "billingAddress", "shipping_address", "shippingAddress",
     };
 
     /// <summary>Whether a field of this name is personal in every event.</summary>
@@ -29,8 +30,8 @@ internal static partial class PersonalValues
         hashed = name.ToUpperInvariant() switch
         {
             "EMAIL" => personal.Email(clean),
-            "PHONE" or "PHONE_NUMBER" or "PHONENUMBER" => personal.Opaque(PersonalKind.Phone, clean),
-            "IP" => personal.Ip(clean),
+            "PHONE" or "PHONE_NUMBER" or "PHONENUMBER" or "TELEPHONE" => personal.Opaque(PersonalKind.Phone, clean),
+            "IP" or "IP_ADDRESS" or "IPADDRESS" or "CLIENT_IP" or "CLIENTIP" => personal.Ip(clean),
             "CARD_NUMBER" or "CARDNUMBER" => personal.CardNumber(clean),
             "CARD_FINGERPRINT" => personal.Card(clean),
             "BILLING_ADDRESS" or "SHIPPING_ADDRESS" => personal.Address(clean),

@@ -100,6 +100,22 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
         Assert.Matches("^[0-9a-f]{32}$", TextOf(kept, "contact.phone_number"));
     }
 
+    [Theory]
+    [InlineData("billing_address", """{"line1":"Elm Row 4"}""", "Elm Row")]
+    [InlineData("shippingAddress", """[{"line1":"Elm Row 4"}]""", "Elm Row")]
+    [InlineData("ip_address", "\"203.0.113.9\"", "203.0.113.9")]
+    [InlineData("telephone", "\"015112345678\"", "015112345678")]
+    public async Task Other_usual_names_of_personal_data_keep_no_clear_text(string name, string value, string clear)
+    {
+        await SendAsync($$"""
+            "user_id":"g-{{name}}","events":[{"name":"lead","params":{"kind":"trade","{{name}}":{{value}} } }]
+            """);
+
+        var body = await BodyAsync($"g-{name}");
+        Assert.Equal("trade", TextOf(body.GetProperty("properties"), "kind"));
+        Assert.DoesNotContain(clear, body.ToString(), StringComparison.Ordinal);
+    }
+
     private static string? TextOf(JsonElement parent, string name) => parent.GetProperty(name).GetString();
 
     // Returns what the verdicts name as ignored.
