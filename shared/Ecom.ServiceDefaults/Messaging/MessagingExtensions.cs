@@ -48,6 +48,7 @@ public static class MessagingExtensions
         builder.Services.AddSingleton<SubscriberGate>();
         builder.Services.AddSingleton<FailureQueues>();
         builder.Services.AddSingleton<FailedMessages>();
+        builder.Services.AddSingleton<LateFailures>();
         builder.Services.AddSingleton<ParkedMessages>();
         builder.Services.AddSingleton<ParkedCounts>();
         builder.Services.AddSingleton<Replay>();

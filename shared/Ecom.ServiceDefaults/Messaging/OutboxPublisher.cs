@@ -124,7 +124,7 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
         return span;
     }
 
-    private static BasicProperties PropertiesOf(Guid messageId, Activity? span) => new()
+    internal static BasicProperties PropertiesOf(Guid messageId, Activity? span) => new()
     {
         MessageId = messageId.ToString(),
         ContentType = ContentType,

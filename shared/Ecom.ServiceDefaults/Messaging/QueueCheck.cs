@@ -1,5 +1,6 @@
 using Ecom.ServiceDefaults.Messaging.Failures;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Npgsql;
 using RabbitMQ.Client.Exceptions;
 
 namespace Ecom.ServiceDefaults.Messaging;
@@ -9,8 +10,12 @@ namespace Ecom.ServiceDefaults.Messaging;
 /// behind it. Shows depth, consumers and failed messages of each, and what waits in the delay queues to be tried again.
 /// </summary>
 internal sealed class QueueCheck(
-    Broker broker, ConsumerQueues queues, FailureQueues failures, ParkedCounts parked, HeldMessages held)
-    : IHealthCheck
+    Broker broker,
+    ConsumerQueues queues,
+    FailureQueues failures,
+    ParkedCounts parked,
+    HeldMessages held,
+    IEnumerable<TableQueue> tables) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
@@ -22,6 +27,19 @@ internal sealed class QueueCheck(
         catch (Exception error) when (error is BrokerUnreachableException or OperationInterruptedException)
         {
             return HealthCheckResult.Unhealthy("RabbitMQ cannot be reached.");
+        }
+    }
+
+    // An unknown number is not none. That the database is away is for its own check to say.
+    private static async Task<long> CountAsync(TableQueue table, CancellationToken cancellation)
+    {
+        try
+        {
+            return await table.CountAsync(cancellation);
+        }
+        catch (NpgsqlException)
+        {
+            return 1;
         }
     }
 
@@ -49,6 +67,12 @@ internal sealed class QueueCheck(
         {
             var waiting = await broker.ReadQueueAsync(name, cancellation);
             data[name] = new { messages = waiting?.Messages ?? 0, delaySeconds = delay.TotalSeconds };
+        }
+
+        // Last, since messages move here from the queues.
+        foreach (var table in tables)
+        {
+            data[table.Name] = new { messages = await CountAsync(table, cancellation) };
         }
 
         return without.Count == 0

@@ -37,7 +37,7 @@ internal sealed partial class FailedMessages(
 
         var queue = context.InputAddress.Segments[^1];
         var attempts = FailureHeaders.CountAttempts(delivery.Properties) + 1;
-        var properties = Describe(delivery.Properties, attempts, fault);
+        var properties = Describe(delivery.Properties, attempts, fault, clock.GetUtcNow());
         var later = IsFinal(fault) ? null : queues.Delays.ElementAtOrDefault(attempts - 1);
         await using var channel = await broker.OpenChannelAsync(context.CancellationToken);
         await channel.BasicPublishAsync(
@@ -57,16 +57,11 @@ internal sealed partial class FailedMessages(
         LogDelayed(queue, properties.MessageId, later.Delay, fault.GetType().Name, fault.Message);
     }
 
-    // A consumer may fail on the JSON of somebody else; only a message that cannot be read itself is hopeless.
-    private static bool IsFinal(Exception fault) =>
-        fault is UnusableMessageException or SerializationException or UnknownMessageException
-        || (fault is JsonException
-            && fault.StackTrace?.Contains("MassTransit.Serialization.", StringComparison.Ordinal) == true);
-
-    private BasicProperties Describe(IReadOnlyBasicProperties received, int attempts, Exception fault)
+    /// <summary>The properties of a message, with headers that say how it failed.</summary>
+    public static BasicProperties Describe(
+        IReadOnlyBasicProperties received, int attempts, Exception fault, DateTimeOffset now)
     {
         var properties = FailureHeaders.Original(received);
-        var now = clock.GetUtcNow();
         properties.Headers![FailureHeaders.Attempts] = attempts;
         properties.Headers[FailureHeaders.FirstFailedAt] =
             Text(FailureHeaders.Time(received, FailureHeaders.FirstFailedAt) ?? now);
@@ -76,6 +71,12 @@ internal sealed partial class FailedMessages(
         properties.Headers[FailureHeaders.FaultStack] = Start(fault.ToString(), LongestStack);
         return properties;
     }
+
+    // A consumer may fail on the JSON of somebody else; only a message that cannot be read itself is hopeless.
+    private static bool IsFinal(Exception fault) =>
+        fault is UnusableMessageException or SerializationException or UnknownMessageException
+        || (fault is JsonException
+            && fault.StackTrace?.Contains("MassTransit.Serialization.", StringComparison.Ordinal) == true);
 
     private static string Text(DateTimeOffset time) => time.ToString("O", CultureInfo.InvariantCulture);
 
