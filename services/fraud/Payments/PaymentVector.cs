@@ -64,7 +64,7 @@ internal static class PaymentVector
     /// <summary>The entities that no other payment may change while one is decided.</summary>
     /// <remarks>
     /// Not those that most payments share — network, e-mail domain, terminal, shop: one would wait for the other
-    /// through the whole shop. Of payments that are decided at the same instant, their counts may lack one another. Nor
+    /// through the whole shop. Groups that are decided at the same instant may lack one another in these counts. Nor
     /// the e-mail address, of which only frauds are counted.
     /// </remarks>
     public static IEnumerable<EntityKey> LockedOf(ShopEvent payment) => EntitiesOf(payment).Where(

@@ -97,6 +97,30 @@ internal sealed class DecisionStore
         return decision;
     }
 
+    /// <summary>Decides payments that share no lock, each knowing of those before it.</summary>
+    public async Task DecideTogetherAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
+    {
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        try
+        {
+            await ReadAsync(connection, round, cancellation);
+            PendingPayment[] undecided = [.. round.Where(pending => pending.Decision is null)];
+            if (undecided.Length > 0)
+            {
+                await JudgeAsync(undecided, cancellation);
+                await _writer.StoreAsync(
+                    connection, [.. undecided.Where(pending => !pending.IsStrangers)], cancellation);
+            }
+
+            await _writer.CountAsync(connection, [.. round.Where(pending => !pending.IsStrangers)], cancellation);
+        }
+        catch
+        {
+            await Locks.ReleaseAsync(connection);
+            throw;
+        }
+    }
+
     /// <summary>What would be decided on a payment; nothing is stored or counted.</summary>
     public async Task<Decision> PreviewAsync(PaymentAttempted payment, CancellationToken cancellation)
     {
@@ -156,29 +180,6 @@ internal sealed class DecisionStore
         span?.SetTag("ecom.order.id", payment.OrderId);
         span?.SetTag("ecom.customer.id", payment.CustomerId);
         return span;
-    }
-
-    private async Task DecideTogetherAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
-    {
-        await using var connection = await _database.OpenConnectionAsync(cancellation);
-        try
-        {
-            await ReadAsync(connection, round, cancellation);
-            PendingPayment[] undecided = [.. round.Where(pending => pending.Decision is null)];
-            if (undecided.Length > 0)
-            {
-                await JudgeAsync(undecided, cancellation);
-                await _writer.StoreAsync(
-                    connection, [.. undecided.Where(pending => !pending.IsStrangers)], cancellation);
-            }
-
-            await _writer.CountAsync(connection, [.. round.Where(pending => !pending.IsStrangers)], cancellation);
-        }
-        catch
-        {
-            await Locks.ReleaseAsync(connection);
-            throw;
-        }
     }
 
     // Takes the locks and reads all that PostgreSQL knows around the payments, in one round trip: what else a decision
@@ -248,6 +249,12 @@ internal sealed class DecisionStore
         foreach (var (pending, keys) in round.Zip(entities))
         {
             pending.Decide(Judge(pending, [.. keys.Select(key => states[key])], isDegraded: !isIntact));
+
+            // What most payments share, such as the e-mail domain, has no lock: the next one must see this one.
+            foreach (var shared in pending.IsStrangers ? [] : keys.Except(PaymentVector.LockedOf(pending.Event)))
+            {
+                states[shared].Add(pending.Event);
+            }
         }
     }
 

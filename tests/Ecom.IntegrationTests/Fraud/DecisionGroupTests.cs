@@ -31,6 +31,20 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
     }
 
     [Fact]
+    public async Task Payments_of_one_group_count_for_the_domain_of_those_after_them()
+    {
+        PendingPayment[] group =
+        [
+            .. Enumerable.Range(0, 5).Select(i => new PendingPayment(
+                Payment("domain", i) with { EmailDomain = "group.example" }, Arrival.Bus)),
+        ];
+
+        await Decisions.DecideTogetherAsync(group, default);
+
+        Assert.Equal([0, 1, 2, 3, 4], group.Select(one => one.Decision!.Vector["email_domain_payments_1d"]!.Value));
+    }
+
+    [Fact]
     public async Task One_that_cannot_be_stored_keeps_nobody_from_a_decision()
     {
         // No text of PostgreSQL holds a NUL.
