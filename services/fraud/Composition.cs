@@ -4,6 +4,7 @@ using Ecom.Features.Online;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Endpoints;
+using Ecom.Fraud.Imports;
 using Ecom.Fraud.Jobs;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
@@ -51,6 +52,7 @@ internal static class Composition
         AddModels(builder.Services);
         builder.AddMessaging(typeof(Composition).Assembly);
         AddDecisions(builder.Services);
+        AddImports(builder.Services);
         AddLabels(builder.Services);
         AddAlerts(builder.Services);
         builder.AddWebhooks(
@@ -131,6 +133,14 @@ internal static class Composition
         services.AddSingleton<GenerationWriter>();
         services.AddHostedService<CountJob>();
         services.AddHostedService<StateRebuild>();
+    }
+
+    private static void AddImports(IServiceCollection services)
+    {
+        services.AddSingleton<ImportQueue>();
+        services.AddSingleton(provider =>
+            new TableQueue("fraud-imports", provider.GetRequiredService<ImportQueue>().CountAsync));
+        services.AddHostedService<ImportJob>();
     }
 
     private static void AddLabels(IServiceCollection services)

@@ -31,6 +31,14 @@ internal sealed class FraudOptions
     [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
     public TimeSpan LateAfter { get; init; } = TimeSpan.FromDays(30);
 
+    /// <summary>An imported history is taken in when nothing of it has come for this long. Default 1.5 s.</summary>
+    [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
+    public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(1.5);
+
+    /// <summary>How long an imported message waits for earlier ones while more keep coming. Default 5 s.</summary>
+    [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
+    public TimeSpan ImportWait { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <summary>
     /// After how long without a dispute a payment is taken for genuine. Default 30 days.
     /// </summary>

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Features;
+using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -8,9 +9,14 @@ namespace Ecom.Fraud.Consumers;
 
 /// <summary>Counts those of the shop's own events that rules can name.</summary>
 [Gathered]
-internal sealed class CustomEventsRecordedConsumer(FeatureWriter writer) : IConsumer<CustomEventsRecorded>
+internal sealed class CustomEventsRecordedConsumer(FeatureWriter writer, ImportQueue imports)
+    : IConsumer<CustomEventsRecorded>
 {
-    public Task Consume(ConsumeContext<CustomEventsRecorded> context) =>
-        writer.RecordAsync(
-            InboxEntry.Of(context).MessageId, ShopEvents.From(context.Message), context.CancellationToken);
+    public Task Consume(ConsumeContext<CustomEventsRecorded> context)
+    {
+        var id = InboxEntry.Of(context).MessageId;
+        return context.Message.Events.All(custom => custom.Backfill)
+            ? imports.AddAsync(context, id, context.Message)
+            : writer.RecordAsync(id, ShopEvents.From(context.Message), context.CancellationToken);
+    }
 }

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Customers;
 using Ecom.Features;
+using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -8,9 +9,10 @@ namespace Ecom.Fraud.Consumers;
 
 /// <summary>Links a browser's payments to the customer it turned out to be, and the customer to the device.</summary>
 [Gathered(InBundles = true)]
-internal sealed class CustomerIdentifiedConsumer(FeatureWriter writer) : IConsumer<CustomerIdentified>
+internal sealed class CustomerIdentifiedConsumer(FeatureWriter writer, ImportQueue imports)
+    : IConsumer<CustomerIdentified>
 {
-    public Task Consume(ConsumeContext<CustomerIdentified> context) =>
-        writer.RecordAsync(
-            context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
+    public Task Consume(ConsumeContext<CustomerIdentified> context) => context.Message.Backfill
+        ? imports.AddAsync(context, context.Message.EventId, context.Message)
+        : writer.RecordAsync(context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
 }

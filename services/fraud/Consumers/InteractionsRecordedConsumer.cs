@@ -1,5 +1,6 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Features;
+using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Telemetry;
@@ -9,7 +10,8 @@ namespace Ecom.Fraud.Consumers;
 
 /// <summary>Remembers which customers were seen on which device and address.</summary>
 [Gathered]
-internal sealed class InteractionsRecordedConsumer(FeatureWriter writer) : IConsumer<InteractionsRecorded>
+internal sealed class InteractionsRecordedConsumer(FeatureWriter writer, ImportQueue imports)
+    : IConsumer<InteractionsRecorded>
 {
     public async Task Consume(ConsumeContext<InteractionsRecorded> context)
     {
@@ -17,7 +19,10 @@ internal sealed class InteractionsRecordedConsumer(FeatureWriter writer) : ICons
             Telemetry.Source,
             "process interactions-recorded",
             context.Message.Interactions.Select(interaction => interaction.TraceParent));
-        await writer.RecordAsync(
-            InboxEntry.Of(context).MessageId, ShopEvents.From(context.Message), context.CancellationToken);
+        var id = InboxEntry.Of(context).MessageId;
+        var known = context.Message.Interactions.Where(interaction => interaction.CustomerId is not null)
+            .ToLookup(interaction => interaction.Backfill);
+        await imports.AddAsync(context, id, context.Message with { Interactions = [.. known[true]] });
+        await writer.RecordAsync(id, [.. known[false].SelectMany(ShopEvents.From)], context.CancellationToken);
     }
 }

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Orders;
 using Ecom.Features;
+using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -8,9 +9,9 @@ namespace Ecom.Fraud.Consumers;
 
 /// <summary>Remembers since when a customer orders, and from which device and address.</summary>
 [Gathered(InBundles = true)]
-internal sealed class OrderPlacedConsumer(FeatureWriter writer) : IConsumer<OrderPlaced>
+internal sealed class OrderPlacedConsumer(FeatureWriter writer, ImportQueue imports) : IConsumer<OrderPlaced>
 {
-    public Task Consume(ConsumeContext<OrderPlaced> context) =>
-        writer.RecordAsync(
-            context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
+    public Task Consume(ConsumeContext<OrderPlaced> context) => context.Message.Backfill
+        ? imports.AddAsync(context, context.Message.EventId, context.Message)
+        : writer.RecordAsync(context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
 }

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Orders;
 using Ecom.Features;
+using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -8,9 +9,9 @@ namespace Ecom.Fraud.Consumers;
 
 /// <summary>Remembers how much of what a customer paid went back.</summary>
 [Gathered]
-internal sealed class OrderRefundedConsumer(FeatureWriter writer) : IConsumer<OrderRefunded>
+internal sealed class OrderRefundedConsumer(FeatureWriter writer, ImportQueue imports) : IConsumer<OrderRefunded>
 {
-    public Task Consume(ConsumeContext<OrderRefunded> context) =>
-        writer.RecordAsync(
-            context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
+    public Task Consume(ConsumeContext<OrderRefunded> context) => context.Message.Backfill
+        ? imports.AddAsync(context, context.Message.EventId, context.Message)
+        : writer.RecordAsync(context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
 }

@@ -1,4 +1,5 @@
 using Ecom.Contracts.Payments;
+using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -7,8 +8,10 @@ namespace Ecom.Fraud.Consumers;
 
 /// <summary>Decides a payment. Idempotent: the payment's own row tells that it was decided.</summary>
 [Gathered(InBundles = true)]
-internal sealed class PaymentAttemptedConsumer(DecisionStore decisions) : IConsumer<PaymentAttempted>
+internal sealed class PaymentAttemptedConsumer(DecisionStore decisions, ImportQueue imports)
+    : IConsumer<PaymentAttempted>
 {
-    public Task Consume(ConsumeContext<PaymentAttempted> context) =>
-        decisions.DecideAsync(context.Message, Arrival.Bus, context.CancellationToken);
+    public Task Consume(ConsumeContext<PaymentAttempted> context) => context.Message.Backfill
+        ? imports.AddAsync(context, context.Message.EventId, context.Message)
+        : decisions.DecideAsync(context.Message, Arrival.Bus, context.CancellationToken);
 }

@@ -19,18 +19,15 @@ internal sealed class FeatureWriter
     private static readonly TimeSpan _gathering = TimeSpan.FromMilliseconds(100);
 
     private readonly NpgsqlDataSource _database;
+    private readonly OnlineFeatures _online;
     private readonly ErasedIds _erased;
     private readonly MessageGroups<ReceivedMessage> _groups;
 
     public FeatureWriter(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased)
     {
-        _database = database;
-        _erased = erased;
+        (_database, _online, _erased) = (database, online, erased);
         Set = new FeatureSet(online.Set.Definitions.Except(FraudFeatures.Outcomes.Definitions));
-        _groups = new MessageGroups<ReceivedMessage>(
-            MostMessages,
-            (group, token) => RecordTogetherAsync(group, online.ApplyAsync, isNew: true, token),
-            longestGathering: _gathering);
+        _groups = new MessageGroups<ReceivedMessage>(MostMessages, RecordAsync, longestGathering: _gathering);
     }
 
     /// <summary>The definitions of all that is counted but outcomes of payments.</summary>
@@ -43,6 +40,12 @@ internal sealed class FeatureWriter
         return known.Events.Count == 0 ? Task.CompletedTask : _groups.WriteAsync(known, cancellation);
     }
 
+    /// <summary>Takes messages in at once, in one transaction.</summary>
+    public Task RecordAsync(IReadOnlyList<ReceivedMessage> messages, CancellationToken cancellation) =>
+        messages.Select(Known).Where(message => message.Events.Count > 0).ToArray() is { Length: > 0 } known
+            ? RecordTogetherAsync(known, _online.ApplyAsync, isNew: true, cancellation)
+            : Task.CompletedTask;
+
     /// <summary>Takes messages into one generation only, as a rebuild does.</summary>
     public async Task FillAsync(
         RedisFeatureStore store, IEnumerable<ReceivedMessage> messages, CancellationToken cancellation)
@@ -54,16 +57,16 @@ internal sealed class FeatureWriter
         }
     }
 
+    /// <summary>Orders of a browser, and the shop's own events, belong to the customer it turns out to be.</summary>
+    public static bool IsOfSomebody(ShopEvent shopEvent) =>
+        shopEvent.Customer is not null
+        || (shopEvent.Anonymous is not null
+            && (shopEvent.Name is not null || shopEvent.Kind == ShopEventKind.OrderPlaced));
+
     private static string OwnerOf(ShopEvent shopEvent) => shopEvent.Customer ?? shopEvent.Anonymous!;
 
     private static ReceivedMessage Known(ReceivedMessage message) =>
         message with { Events = [.. message.Events.Where(IsOfSomebody)] };
-
-    // Orders of a browser, and the shop's own events, belong to the customer whom it turns out to be.
-    private static bool IsOfSomebody(ShopEvent shopEvent) =>
-        shopEvent.Customer is not null
-        || (shopEvent.Anonymous is not null
-            && (shopEvent.Name is not null || shopEvent.Kind == ShopEventKind.OrderPlaced));
 
     private async Task RecordTogetherAsync(
         IReadOnlyList<ReceivedMessage> group,

@@ -4,6 +4,7 @@ using Ecom.Contracts.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
+using Ecom.Fraud.Imports;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
@@ -111,6 +112,8 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         insert into policies (version, content, made_at) select version::text, '{{_policy}}', now() from models;
         insert into recent_changes select i / 70, false, '' from generate_series(1, {{Many}}) as i;
         select setval('positions', {{Many}} / 70);
+        insert into imported_messages (at_ms, message_id, queue, type, body, received_at)
+        select i, gen_random_uuid(), '', '', '', now() - interval '1 minute' from generate_series(1, {{Many}}) as i;
         insert into erased_ids (id_hash) select sha256(payment_id::bytea) from decisions;
         """;
 
@@ -226,6 +229,8 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await AssertCheapAsync<LabelStore>(labels => labels.MatureAsync(TimeSpan.FromDays(30), Page, default));
         await AssertCheapAsync<LabelState>(labels => labels.CountAsync(0, Page, default));
         await AssertCheapAsync<LabelState>(labels => labels.ReadNewestAsync(default));
+        await AssertCheapAsync<ImportQueue>(
+            async imports => await imports.AdvanceAsync(await imports.ReadAsync(Page, default), [], default));
 
         // A rebuild.
         await AssertCheapAsync<PaymentLedger>(

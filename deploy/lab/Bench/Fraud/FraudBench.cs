@@ -119,12 +119,15 @@ internal sealed class FraudBench(SystemClient client, InstanceDirectory instance
             (_, number, stopped) => bus.DecideAsync(stream.Next(part, number, Now), stopped),
             cancellation);
 
-    private static Task SendHistoryAsync(
-        PaymentBus bus, PaymentStream stream, FraudBenchOptions options, CancellationToken cancellation) =>
-        Parallel.ForEachAsync(
-            Enumerable.Range(0, options.History),
-            new ParallelOptions { MaxDegreeOfParallelism = options.InFlight, CancellationToken = cancellation },
-            async (number, stopped) => await bus.DecideAsync(stream.Past(number, Now), stopped));
+    // In parts, since fraud takes a history in when it pauses.
+    private static async Task SendHistoryAsync(
+        PaymentBus bus, PaymentStream stream, FraudBenchOptions options, CancellationToken cancellation)
+    {
+        foreach (var part in Enumerable.Range(0, options.History).Chunk(2_000))
+        {
+            await Task.WhenAll(part.Select(number => bus.DecideAsync(stream.Past(number, Now), cancellation)));
+        }
+    }
 
     // A restart of Redis before the run is a loss that two services are making good.
     private async Task AwaitRebuildsAsync(Action<string> report, CancellationToken cancellation)

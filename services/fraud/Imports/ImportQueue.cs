@@ -1,0 +1,121 @@
+using Ecom.Features;
+using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Storage;
+using MassTransit;
+using Microsoft.Extensions.Options;
+using Npgsql;
+
+namespace Ecom.Fraud.Imports;
+
+/// <summary>The earliest messages of an imported history.</summary>
+/// <param name="Messages">By the time of their events.</param>
+/// <param name="UntilMs">Time of the next payment behind them: events after it must wait.</param>
+internal sealed record ImportPage(IReadOnlyList<ImportedMessage> Messages, long UntilMs);
+
+/// <summary>Keeps the messages of an imported history, which overtake one another, and gives them in order.</summary>
+/// <remarks>A message is due when none has come for a moment, or when it has waited a few seconds.</remarks>
+internal sealed class ImportQueue
+{
+    private const int MostMessages = 256;
+    private readonly NpgsqlDataSource _database;
+    private readonly FeatureSet _set;
+    private readonly FraudOptions _options;
+    private readonly MessageGroups<ImportedMessage> _groups;
+
+    public ImportQueue(NpgsqlDataSource database, FeatureSet set, IOptions<FraudOptions> options)
+    {
+        (_database, _set, _options) = (database, set, options.Value);
+        _groups = new MessageGroups<ImportedMessage>(MostMessages, InsertAsync);
+    }
+
+    /// <summary>Keeps a message, unless it changes nothing.</summary>
+    /// <param name="context">Its delivery.</param>
+    /// <param name="messageId">The id that it counts under.</param>
+    /// <param name="content">The contract message.</param>
+    public Task AddAsync(ConsumeContext context, Guid messageId, object content)
+    {
+        var message = new ImportedMessage
+        {
+            MessageId = messageId,
+            Queue = context.ReceiveContext.InputAddress.Segments[^1],
+            Type = content.GetType().FullName!,
+            Body = [],
+        };
+        return ImportStep.Of(message, content, _set).Min(step => (long?)step.AtMs) is { } atMs
+            ? _groups.WriteAsync(
+                message with { AtMs = atMs, Body = Outbox.Serialize(content) }, context.CancellationToken)
+            : Task.CompletedTask;
+    }
+
+    /// <summary>The earliest messages, as far as they are due.</summary>
+    public async Task<ImportPage> ReadAsync(int limit, CancellationToken cancellation)
+    {
+        const string Due = """
+            with page as (
+                select *, bool_and(received_at < now() - @ImportWait) over (order by at_ms, message_id, position) as old
+                from (select * from imported_messages order by at_ms, message_id, position limit @limit) as earliest)
+            select position, at_ms, message_id, queue, type, body from page
+            where old
+                or (select received_at from imported_messages order by position desc limit 1) < now() - @ImportPause
+            order by at_ms, message_id, position
+            """;
+        const string Next = """
+            select at_ms from imported_messages
+            where type = 'Ecom.Contracts.Payments.PaymentAttempted'
+                and (at_ms, message_id, position) > (@AtMs, @MessageId, @Position)
+            order by at_ms, message_id, position
+            limit 1
+            """;
+
+        var due = await _database.QueryAsync<ImportedMessage>(
+            Due, new { _options.ImportPause, _options.ImportWait, limit }, cancellation);
+        var next = due is [.., var last]
+            ? await _database.ExecuteScalarAsync<long?>(
+                Next, new { last.AtMs, last.MessageId, last.Position }, cancellation)
+            : null;
+        return new ImportPage(due, next ?? long.MaxValue);
+    }
+
+    /// <summary>Removes the messages of a page that are through; the others wait for their next step.</summary>
+    /// <param name="page">The page.</param>
+    /// <param name="left">Its steps that are still to come.</param>
+    /// <param name="cancellation">Ends the work.</param>
+    public Task AdvanceAsync(ImportPage page, IEnumerable<ImportStep> left, CancellationToken cancellation)
+    {
+        const string Sql = """
+            delete from imported_messages where position = any(@done);
+            update imported_messages set at_ms = (@times)[array_position(@open, position)] where position = any(@open);
+            """;
+
+        var open = left.GroupBy(step => step.Message.Position, step => step.AtMs).ToArray();
+        var arguments = new
+        {
+            done = page.Messages.Select(message => message.Position).Except(open.Select(one => one.Key)).ToArray(),
+            open = open.Select(one => one.Key).ToArray(),
+            times = open.Select(one => one.Min()).ToArray(),
+        };
+        return _database.ExecuteAsync(Sql, arguments, cancellation);
+    }
+
+    /// <summary>How many messages wait.</summary>
+    public Task<long> CountAsync(CancellationToken cancellation) =>
+        _database.ExecuteScalarAsync<long>("select count(*) from imported_messages", null, cancellation);
+
+    private Task InsertAsync(IReadOnlyList<ImportedMessage> group, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into imported_messages (at_ms, message_id, queue, type, body)
+            select * from unnest(@times, @ids, @queues, @types, @bodies)
+            """;
+
+        var arguments = new
+        {
+            times = group.Select(message => message.AtMs).ToArray(),
+            ids = group.Select(message => message.MessageId).ToArray(),
+            queues = group.Select(message => message.Queue).ToArray(),
+            types = group.Select(message => message.Type).ToArray(),
+            bodies = group.Select(message => message.Body).ToArray(),
+        };
+        return _database.ExecuteAsync(Sql, arguments, cancellation);
+    }
+}

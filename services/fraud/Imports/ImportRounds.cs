@@ -1,0 +1,85 @@
+using Ecom.Features;
+using Ecom.Fraud.Payments;
+
+namespace Ecom.Fraud.Imports;
+
+/// <summary>Cuts an imported history into rounds that give what taking its steps one by one would give.</summary>
+/// <remarks>
+/// A round counts its events and disputes first, then decides its payments together. So an event that follows a payment
+/// of its customer, device or address waits for the next round, and a payment starts a new round if it needs such an
+/// event or shares anything with an earlier payment. Not looked up are a customer's other browsers, and rings.
+/// </remarks>
+internal sealed class ImportRounds
+{
+    private const int MostPayments = 64;
+    private const int MostSteps = 2_000;
+
+    private readonly List<IReadOnlyList<ImportStep>> _rounds = [];
+    private readonly HashSet<string> _payments = [];
+    private readonly HashSet<EntityKey> _paying = [];
+    private readonly HashSet<EntityKey> _awaited = [];
+    private List<ImportStep> _round = [];
+    private List<ImportStep> _next = [];
+
+    private ImportRounds()
+    {
+    }
+
+    /// <param name="steps">In any order of time; those of one instant keep theirs, with payments first.</param>
+    /// <param name="set">What is counted.</param>
+    public static IReadOnlyList<IReadOnlyList<ImportStep>> Of(IEnumerable<ImportStep> steps, FeatureSet set)
+    {
+        var cut = new ImportRounds();
+        foreach (var step in steps.OrderBy(step => step.AtMs).ThenBy(step => step.Payment is null))
+        {
+            cut.Add(step, set);
+        }
+
+        return [.. cut._rounds.Append(cut._round).Append(cut._next).Where(round => round.Count > 0)];
+    }
+
+    private void Add(ImportStep step, FeatureSet set)
+    {
+        // A dispute changes what most payments share, such as the e-mail domain.
+        if (_round.Count + _next.Count >= MostSteps || (step.Dispute is not null && _payments.Count > 0))
+        {
+            EndRound();
+        }
+
+        if (step.Payment is { } pending)
+        {
+            // A customer's state includes that of their browser.
+            EntityKey[] own = pending.Event.Anonymous is { } browser
+                ? [.. PaymentVector.LockedOf(pending.Event), new EntityKey(EntityKind.Visitor, browser)]
+                : [.. PaymentVector.LockedOf(pending.Event)];
+            if (_payments.Count == MostPayments || _payments.Contains(pending.Payment.PaymentId)
+                || _paying.Overlaps(own) || _awaited.Overlaps(own))
+            {
+                EndRound();
+            }
+
+            _payments.Add(pending.Payment.PaymentId);
+            _paying.UnionWith(own);
+        }
+
+        EntityKey[] touched = [.. step.Events.SelectMany(set.Touched)];
+        if (_paying.Overlaps(touched))
+        {
+            _awaited.UnionWith(touched);
+            _next.Add(step);
+        }
+        else
+        {
+            _round.Add(step);
+        }
+    }
+
+    private void EndRound()
+    {
+        _rounds.Add(_round);
+        (_round, _next) = (_next, []);
+        _payments.Clear();
+        _paying.Clear();
+        _awaited.Clear();
+    }
+}

@@ -1,0 +1,128 @@
+using Ecom.Features;
+using Ecom.Fraud.Imports;
+using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Jobs;
+using Ecom.ServiceDefaults.Messaging.Failures;
+using Ecom.ServiceDefaults.Online;
+using Ecom.ServiceDefaults.Storage;
+using Npgsql;
+using StackExchange.Redis;
+
+namespace Ecom.Fraud.Jobs;
+
+/// <summary>
+/// Takes an imported history in by the time of its events: each payment is judged by its past, not its future, as a
+/// live one is, and models learn from that.
+/// </summary>
+/// <remarks>After a failure it repeats its page; what was decided or counted stays as it is.</remarks>
+internal sealed class ImportJob(
+    ImportQueue queue,
+    FeatureSet set,
+    FeatureWriter writer,
+    DecisionStore decisions,
+    LabelStore labels,
+    LabelState labelState,
+    Generations generations,
+    LateFailures failures,
+    Leases leases,
+    ILogger<ImportJob> logger) : LeasedJob("imports", TimeSpan.FromSeconds(0.5), leases, logger)
+{
+    private const int MessagesAtOnce = 1_000;
+
+    // Models don't learn from what is decided meanwhile, and a history can wait.
+    private bool IsLost => generations.Active.IsLost;
+
+    protected override async Task RunAsync(CancellationToken cancellation)
+    {
+        while (!IsLost && await queue.ReadAsync(MessagesAtOnce, cancellation) is { Messages.Count: > 0 } page)
+        {
+            var steps = (await ReadStepsAsync(page, cancellation)).ToLookup(step => step.AtMs <= page.UntilMs);
+            foreach (var round in ImportRounds.Of(steps[true], set))
+            {
+                if (IsLost)
+                {
+                    return;
+                }
+
+                await TakeOrParkAsync(round, cancellation);
+            }
+
+            await queue.AdvanceAsync(page, steps[false], cancellation);
+        }
+    }
+
+    // The history waits for a server that is away or slow; a message that fails by itself must not stop it.
+    private static bool IsOutage(Exception error) => error switch
+    {
+        RedisServerException => error.Message.Split(' ')[0] is not ("ERR" or "WRONGTYPE"),
+        OperationCanceledException or TimeoutException or RedisException => true,
+        PostgresException { SqlState: PostgresErrorCodes.QueryCanceled } => true,
+        _ => PostgresFault.Describe(error) is not null,
+    };
+
+    private async Task<List<ImportStep>> ReadStepsAsync(ImportPage page, CancellationToken cancellation)
+    {
+        var steps = new List<ImportStep>();
+        foreach (var message in page.Messages)
+        {
+            try
+            {
+                steps.AddRange(ImportStep.Of(message, message.Read(), set).Where(step => step.AtMs >= message.AtMs));
+            }
+            catch (Exception error) when (error is not OutOfMemoryException)
+            {
+                await ParkAsync(message, error, cancellation);
+            }
+        }
+
+        return steps;
+    }
+
+    private Task ParkAsync(ImportedMessage message, Exception error, CancellationToken cancellation) =>
+        failures.ParkAsync(message.Queue, message.MessageId, message.Contract, message.Body, error, cancellation);
+
+    private async Task TakeOrParkAsync(IReadOnlyList<ImportStep> round, CancellationToken cancellation)
+    {
+        try
+        {
+            await TakeAsync(round, cancellation);
+        }
+        catch (Exception error) when (!IsOutage(error) && round is [{ Message: var message }])
+        {
+            await ParkAsync(message, error, cancellation);
+        }
+        catch (Exception error) when (!IsOutage(error))
+        {
+            foreach (var step in round.OrderBy(step => step.Payment is not null))
+            {
+                await TakeOrParkAsync([step], cancellation);
+            }
+        }
+    }
+
+    private async Task TakeAsync(IReadOnlyList<ImportStep> round, CancellationToken cancellation)
+    {
+        var counted = round.ToLookup(step => step.IsSighting);
+        await writer.RecordAsync(
+            [
+                new ReceivedMessage(Guid.NewGuid(), [.. counted[true].SelectMany(step => step.Events)]),
+                .. counted[false].Select(step => new ReceivedMessage(step.Message.MessageId, step.Events)),
+            ],
+            cancellation);
+        if (round.Any(step => step.Dispute is not null))
+        {
+            var before = await labelState.ReadNewestAsync(cancellation);
+            foreach (var step in round.Where(step => step.Dispute is not null))
+            {
+                await labels.RecordAsync(step.Dispute!, cancellation);
+            }
+
+            await labelState.CountAsync(before, int.MaxValue, cancellation);
+        }
+
+        if (round.Select(step => step.Payment).OfType<PendingPayment>().ToArray() is { Length: > 0 } payments)
+        {
+            await decisions.DecideTogetherAsync(payments, cancellation);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Dapper;
+using Ecom.Contracts.Payments;
+using Ecom.Features.Payments;
+using Ecom.Fraud.Jobs;
+using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.Online;
+using Ecom.Testing;
+using MassTransit;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Fraud;
+
+/// <summary>An import waits until a test makes it due.</summary>
+public sealed class ImportFixture : FraudFixture
+{
+    protected override Dictionary<string, string?> Settings { get; } =
+        new() { ["Fraud:ImportPause"] = "01:00:00", ["Fraud:ImportWait"] = "03:00:00" };
+}
+
+/// <summary>An imported payment is judged by its past, not its future, however they arrive.</summary>
+public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<ImportFixture>
+{
+    private static readonly DateTimeOffset _start = new(2024, 3, 1, 0, 0, 0, TimeSpan.Zero);
+
+    [Fact]
+    public async Task A_shuffled_history_gives_the_vectors_of_one_that_came_in_order()
+    {
+        var history = new InventedHistory(_start.AddYears(1), payments: 520);
+        await PublishAsync(history.Shuffled());
+        await AgeAsync(hours: 2, "true");
+        await WaitUntilAsync(waiting: 0);
+
+        foreach (var (paymentId, expected) in history.VectorsInOrder())
+        {
+            var vector = (await FindAsync(paymentId))!.Vector;
+            Assert.Equal(
+                PaymentRisk.Names.Select(name => (paymentId, name, expected[name])),
+                PaymentRisk.Names.Select(name => (paymentId, name, vector[name])));
+        }
+    }
+
+    [Fact]
+    public async Task While_more_keep_coming_only_the_earliest_that_waited_for_long_are_taken()
+    {
+        var payments = Enumerable.Range(0, 4).Select(day => Payment($"trickle-{day}", "trickle", day)).ToArray();
+        await PublishAsync([payments[3], payments[2], payments[0]]);
+        await PublishAsync([payments[1]], before: 3);
+        await AgeAsync(hours: 4, $"message_id <> '{payments[1].EventId}'");
+        await WaitUntilAsync(waiting: 3);
+        Assert.NotNull(await FindAsync("trickle-0"));
+        Assert.Null(await FindAsync("trickle-2"));
+
+        await AgeAsync(hours: 2, "true");
+        await WaitUntilAsync(waiting: 0);
+        foreach (var (day, payment) in payments.Index())
+        {
+            Assert.Equal(day, (await FindAsync(payment.PaymentId))!.Vector["customer_payments_7d"]);
+        }
+    }
+
+    [Fact]
+    public async Task One_that_cannot_be_stored_is_parked_and_can_be_replayed_while_the_others_go_on()
+    {
+        // No text of PostgreSQL holds a NUL.
+        var bad = Payment("parked-1", "parked-1", -9) with { OrderId = "\0" };
+        await PublishAsync([Payment("parked-0", "parked-0", -10), bad, Payment("parked-2", "parked-2", -8)]);
+        await AgeAsync(hours: 2, "true");
+        await WaitUntilAsync(waiting: 0);
+
+        Assert.NotNull(await FindAsync("parked-0"));
+        Assert.NotNull(await FindAsync("parked-2"));
+        var (id, queue, messageId) = await QueryAsync<(Guid, string, string)>(
+            "select id, queue, message_id from parked_messages");
+        Assert.Equal(("fraud-payment-attempted", bad.EventId.ToString()), (queue, messageId));
+
+        using var ops = fixture.First.CreateClient(Scopes.Ops);
+        (await ops.PostAsync(new Uri($"/v1/errors/{id}/replay", UriKind.Relative), null)).EnsureSuccessStatusCode();
+        await WaitUntilAsync(waiting: 1);
+        Assert.Equal(
+            bad.EventId,
+            await QueryAsync<Guid>("delete from parked_messages; delete from imported_messages returning message_id"));
+    }
+
+    [Fact]
+    public async Task One_that_can_no_longer_be_read_is_parked_while_the_others_go_on()
+    {
+        var bad = Payment("unread-0", "unread", -20);
+        await PublishAsync([bad, Payment("unread-1", "unread", -19)]);
+        await QueryAsync<int>($"update imported_messages set body = '7' where message_id = '{bad.EventId}'; select 1");
+        await AgeAsync(hours: 2, "true");
+        await WaitUntilAsync(waiting: 0);
+
+        Assert.NotNull(await FindAsync("unread-1"));
+        Assert.Equal($"{bad.EventId}", await QueryAsync<string>("delete from parked_messages returning message_id"));
+    }
+
+    [Fact]
+    public async Task A_history_waits_while_what_Redis_holds_is_incomplete()
+    {
+        IServiceProvider[] replicas = [fixture.First.Services, fixture.Second.Services];
+        await Task.WhenAll(replicas.SelectMany(replica => replica.GetServices<IHostedService>().OfType<StateRebuild>())
+            .Select(rebuild => rebuild.StopAsync(default)));
+        await QueryAsync<int>("update generations set lost_at = now(); select 1");
+        await Task.WhenAll(replicas.Select(replica => replica.GetRequiredService<Generations>().RefreshAsync(default)));
+        await PublishAsync([Payment("lost", "lost", -30)]);
+        await AgeAsync(hours: 2, "true");
+
+        // Time for three looks of the job.
+        await Task.Delay(TimeSpan.FromSeconds(1.5));
+        await QueryAsync<int>("update generations set lost_at = null; select 1");
+        await WaitUntilAsync(waiting: 0);
+
+        Assert.False((await FindAsync("lost"))!.Degraded);
+    }
+
+    private static PaymentAttempted Payment(string id, string customer, int day) =>
+        FraudFixture.Payment(id, customer, $"d-{customer}", _start.AddDays(day)) with { Backfill = true };
+
+    private async Task PublishAsync(object[] messages, int before = 0)
+    {
+        var bus = fixture.First.Services.GetRequiredService<IBus>();
+        await Task.WhenAll(messages.Select(message => bus.Publish(message)));
+        await WaitUntilAsync(before + messages.Length);
+    }
+
+    private Task<int> AgeAsync(int hours, string condition) => QueryAsync<int>(
+        $"update imported_messages set received_at = now() - interval '{hours} hours' where {condition}; select 1");
+
+    private async Task WaitUntilAsync(int waiting)
+    {
+        using var ops = fixture.First.CreateClient(Scopes.Ops);
+        await Eventually.ReadAsync(
+            async () => (await ops.GetFromJsonAsync<JsonElement>("/health/ready")).GetProperty("checks")
+                .EnumerateArray().Single(check => check.GetProperty("name").GetString() == "queues")
+                .GetProperty("data").GetProperty("fraud-imports").GetProperty("messages").GetInt32(),
+            count => count == waiting);
+    }
+
+    private Task<Decision?> FindAsync(string paymentId) =>
+        fixture.First.Services.GetRequiredService<DecisionStore>().FindAsync(paymentId, default);
+
+    private async Task<T> QueryAsync<T>(string sql)
+    {
+        await using var connection = new NpgsqlConnection(fixture.Database.ConnectionString);
+        return await connection.QuerySingleAsync<T>(sql);
+    }
+}
