@@ -10,6 +10,7 @@ namespace Ecom.Recommendation.Jobs;
 /// </summary>
 internal sealed class ImportJob(
     ImportedVisitors imported,
+    BrowserLinks links,
     Reactions reactions,
     IOptions<RecommendationOptions> options,
     Leases leases,
@@ -26,7 +27,8 @@ internal sealed class ImportJob(
         await imported.TakeAsync(options.Value.ImportPause, _longestWait);
         while (await imported.ReadTakenAsync(BatchSize) is { Count: > 0 } visitors)
         {
-            await reactions.MakeAsync(visitors, cancellation);
+            var customers = await links.HandOverAsync(visitors, cancellation);
+            await reactions.MakeAsync([.. visitors.Union(customers)], cancellation);
             await imported.RemoveTakenAsync(visitors);
         }
     }

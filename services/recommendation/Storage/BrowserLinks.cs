@@ -75,6 +75,33 @@ internal sealed class BrowserLinks
         InboxEntry entry, string customerId, string anonymousId, DateTimeOffset at, CancellationToken cancellation) =>
         _groups.WriteAsync(new BrowserLink(entry, customerId, anonymousId, at), cancellation);
 
+    /// <summary>Hands over what came for browsers after their sign-ins, which overtake views in an import.</summary>
+    /// <param name="visitors">Browsers; customers among them are passed over.</param>
+    /// <param name="cancellation">Ends the work.</param>
+    /// <returns>The customers whom the browsers belong to, as visitors.</returns>
+    public async Task<IReadOnlyList<string>> HandOverAsync(
+        IReadOnlyCollection<string> visitors, CancellationToken cancellation)
+    {
+        // One statement can change a customer's rows only once, so their browsers take turns.
+        const string Sql = """
+            select anonymous_id, customer_id, row_number() over (partition by customer_id) as turn
+            from identities where anonymous_id = any(@Browsers)
+            """;
+
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        var links = await connection.QueryAsync<(string Browser, string Customer, long Turn)>(
+            Sql, new { Visitor.IdsOf(visitors).Browsers }, cancellation);
+        foreach (var turn in links.GroupBy(link => link.Turn))
+        {
+            await HandOverAsync(
+                connection,
+                [.. turn.Select(link => (Visitor.Anonymous(link.Browser), Visitor.Customer(link.Customer)))],
+                cancellation);
+        }
+
+        return [.. links.Select(link => Visitor.Customer(link.Customer)).Distinct()];
+    }
+
     private async Task WriteTogetherAsync(IReadOnlyList<BrowserLink> group, CancellationToken cancellation)
     {
         await using var connection = await _database.OpenConnectionAsync(cancellation);
@@ -87,7 +114,7 @@ internal sealed class BrowserLinks
             .ToArray();
         if (links.Length > 0 && await LinkAsync(connection, links, cancellation) is { Length: > 0 } holding)
         {
-            await HandOverAsync(connection, holding, cancellation);
+            await HandOverAsync(connection, [.. holding.Select(link => (link.Browser, link.Customer))], cancellation);
         }
 
         await transaction.CommitAsync(cancellation);
@@ -119,7 +146,7 @@ internal sealed class BrowserLinks
     }
 
     private static Task HandOverAsync(
-        NpgsqlConnection connection, BrowserLink[] links, CancellationToken cancellation) =>
+        NpgsqlConnection connection, (string Browser, string Customer)[] links, CancellationToken cancellation) =>
         connection.ExecuteAsync(
             $"""
             {HandOver};

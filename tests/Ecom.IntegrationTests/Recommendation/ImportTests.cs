@@ -70,6 +70,29 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
         }
     }
 
+    [Fact]
+    public async Task Imported_views_that_their_sign_ins_overtook_belong_to_the_customer()
+    {
+        await using var host = await StartAsync("00:00:01");
+        await host.PromoteAsync(_baskets);
+        var at = DateTimeOffset.UtcNow.AddDays(-3);
+        await host.PublishAsync(Link("late", "phone", at) with { Backfill = true });
+        await host.PublishAsync(Link("late", "laptop", at) with { Backfill = true });
+        await Eventually.ReadAsync(() => KnownAsync(host, "a:phone"), known => known.State is not null);
+        await Eventually.ReadAsync(() => KnownAsync(host, "a:laptop"), known => known.State is not null);
+
+        await host.PublishAsync(
+            new InteractionsRecorded { Interactions = [View("phone", "c"), View("laptop", "c"), View("laptop", "d")] });
+
+        await Eventually.ReadAsync(
+            () => KnownAsync(host, "c:late"), known => IsMadeWith("c", known) && IsMadeWith("d", known), seconds: 30);
+        Assert.False(await HasHistoryAsync(host, "a:phone"));
+        Assert.False(await HasHistoryAsync(host, "a:laptop"));
+
+        Interaction View(string browser, string product) =>
+            Act(InteractionKind.ProductViewed, browser, product, null, at.AddMinutes(-1)) with { Backfill = true };
+    }
+
     private static async Task<string> AskAsync(RecommendationHost host, string question, string name) =>
         string.Join('\n', (await host.AskAsync(string.Format(null, question, name))).Items);
 
