@@ -4,7 +4,6 @@ using Ecom.Features.Online;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Endpoints;
-using Ecom.Fraud.Imports;
 using Ecom.Fraud.Jobs;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;

@@ -1,6 +1,5 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Features;
-using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -14,9 +13,9 @@ internal sealed class CustomEventsRecordedConsumer(FeatureWriter writer, ImportQ
 {
     public Task Consume(ConsumeContext<CustomEventsRecorded> context)
     {
-        var id = InboxEntry.Of(context).MessageId;
+        var entry = InboxEntry.Of(context);
         return context.Message.Events.All(custom => custom.Backfill)
-            ? imports.AddAsync(context, id, context.Message)
-            : writer.RecordAsync(id, ShopEvents.From(context.Message), context.CancellationToken);
+            ? imports.AddAsync(entry, context.Message, context.CancellationToken)
+            : writer.RecordAsync(entry.MessageId, ShopEvents.From(context.Message), context.CancellationToken);
     }
 }

@@ -1,6 +1,5 @@
 using Ecom.Contracts.Customers;
 using Ecom.Features;
-using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -13,6 +12,6 @@ internal sealed class CustomerIdentifiedConsumer(FeatureWriter writer, ImportQue
     : IConsumer<CustomerIdentified>
 {
     public Task Consume(ConsumeContext<CustomerIdentified> context) => context.Message.Backfill
-        ? imports.AddAsync(context, context.Message.EventId, context.Message)
+        ? imports.AddAsync(InboxEntry.Of(context, context.Message.EventId), context.Message, context.CancellationToken)
         : writer.RecordAsync(context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
 }

@@ -1,6 +1,5 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Features;
-using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Telemetry;
@@ -19,10 +18,12 @@ internal sealed class InteractionsRecordedConsumer(FeatureWriter writer, ImportQ
             Telemetry.Source,
             "process interactions-recorded",
             context.Message.Interactions.Select(interaction => interaction.TraceParent));
-        var id = InboxEntry.Of(context).MessageId;
+        var entry = InboxEntry.Of(context);
         var known = context.Message.Interactions.Where(interaction => interaction.CustomerId is not null)
             .ToLookup(interaction => interaction.Backfill);
-        await imports.AddAsync(context, id, context.Message with { Interactions = [.. known[true]] });
-        await writer.RecordAsync(id, [.. known[false].SelectMany(ShopEvents.From)], context.CancellationToken);
+        await imports.AddAsync(
+            entry, context.Message with { Interactions = [.. known[true]] }, context.CancellationToken);
+        await writer.RecordAsync(
+            entry.MessageId, [.. known[false].SelectMany(ShopEvents.From)], context.CancellationToken);
     }
 }

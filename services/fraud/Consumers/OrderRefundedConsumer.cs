@@ -1,6 +1,5 @@
 using Ecom.Contracts.Orders;
 using Ecom.Features;
-using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -12,6 +11,6 @@ namespace Ecom.Fraud.Consumers;
 internal sealed class OrderRefundedConsumer(FeatureWriter writer, ImportQueue imports) : IConsumer<OrderRefunded>
 {
     public Task Consume(ConsumeContext<OrderRefunded> context) => context.Message.Backfill
-        ? imports.AddAsync(context, context.Message.EventId, context.Message)
+        ? imports.AddAsync(InboxEntry.Of(context, context.Message.EventId), context.Message, context.CancellationToken)
         : writer.RecordAsync(context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
 }

@@ -1,5 +1,4 @@
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -12,6 +11,6 @@ internal sealed class PaymentAttemptedConsumer(DecisionStore decisions, ImportQu
     : IConsumer<PaymentAttempted>
 {
     public Task Consume(ConsumeContext<PaymentAttempted> context) => context.Message.Backfill
-        ? imports.AddAsync(context, context.Message.EventId, context.Message)
+        ? imports.AddAsync(InboxEntry.Of(context, context.Message.EventId), context.Message, context.CancellationToken)
         : decisions.DecideAsync(context.Message, Arrival.Bus, context.CancellationToken);
 }

@@ -1,6 +1,6 @@
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Imports;
 using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
@@ -9,6 +9,6 @@ namespace Ecom.Fraud.Consumers;
 internal sealed class PaymentDisputedConsumer(LabelStore labels, ImportQueue imports) : IConsumer<PaymentDisputed>
 {
     public Task Consume(ConsumeContext<PaymentDisputed> context) => context.Message.Backfill
-        ? imports.AddAsync(context, context.Message.EventId, context.Message)
+        ? imports.AddAsync(InboxEntry.Of(context, context.Message.EventId), context.Message, context.CancellationToken)
         : labels.RecordAsync(context.Message, context.CancellationToken);
 }

@@ -1,6 +1,5 @@
-using System.Text.Json;
 using Ecom.Contracts.Payments;
-using MassTransit.Serialization;
+using Ecom.ServiceDefaults.Messaging;
 
 namespace Ecom.Fraud.Imports;
 
@@ -29,5 +28,5 @@ internal sealed record ImportedMessage
     public Type Contract => typeof(PaymentAttempted).Assembly.GetType(Type, throwOnError: true)!;
 
     /// <summary>The contract message.</summary>
-    public object Read() => JsonSerializer.Deserialize(Body, Contract, SystemTextJsonMessageSerializer.Options)!;
+    public object Read() => Outbox.Deserialize(Body, Contract);
 }

@@ -13,11 +13,12 @@ public sealed record InboxEntry(string Endpoint, Guid MessageId)
     /// <summary>The entry of the message being consumed.</summary>
     /// <exception cref="UnusableMessageException">The message carries no id, so it could not be distinguished from its
     /// own redelivery.</exception>
-    public static InboxEntry Of(ConsumeContext context)
-    {
-        var messageId = context.MessageId ?? throw new UnusableMessageException("The message has no message id.");
-        return new InboxEntry(context.ReceiveContext.InputAddress.Segments[^1], messageId);
-    }
+    public static InboxEntry Of(ConsumeContext context) =>
+        Of(context, context.MessageId ?? throw new UnusableMessageException("The message has no message id."));
+
+    /// <summary>The entry of a message that counts under an id of its content.</summary>
+    public static InboxEntry Of(ConsumeContext context, Guid id) =>
+        new(context.ReceiveContext.InputAddress.Segments[^1], id);
 
     /// <summary>
     /// Records the message in the connection's open transaction. A concurrent delivery of the same message waits

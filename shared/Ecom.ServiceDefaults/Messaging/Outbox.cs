@@ -76,6 +76,10 @@ public sealed class Outbox(NpgsqlDataSource database, ServiceIdentity identity)
     public static T Deserialize<T>(string json) => JsonSerializer.Deserialize<T>(json, _json)
         ?? throw new ArgumentException("There is no message in it.", nameof(json));
 
+    /// <summary>The same for a type that is known only at run time.</summary>
+    public static object Deserialize(byte[] json, Type type) => JsonSerializer.Deserialize(json, type, _json)
+        ?? throw new ArgumentException("There is no message in it.", nameof(json));
+
     private static string TypeName(Type type) => $"{type.FullName}, {type.Assembly.GetName().Name}";
 }
 

@@ -4,7 +4,6 @@ using Ecom.Contracts.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
-using Ecom.Fraud.Imports;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;

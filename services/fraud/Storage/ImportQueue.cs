@@ -1,11 +1,11 @@
 using Ecom.Features;
+using Ecom.Fraud.Imports;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Storage;
-using MassTransit;
 using Microsoft.Extensions.Options;
 using Npgsql;
 
-namespace Ecom.Fraud.Imports;
+namespace Ecom.Fraud.Storage;
 
 /// <summary>The earliest messages of an imported history.</summary>
 /// <param name="Messages">By the time of their events.</param>
@@ -29,21 +29,20 @@ internal sealed class ImportQueue
     }
 
     /// <summary>Keeps a message, unless it changes nothing.</summary>
-    /// <param name="context">Its delivery.</param>
-    /// <param name="messageId">The id that it counts under.</param>
+    /// <param name="entry">Its queue, and the id that it counts under.</param>
     /// <param name="content">The contract message.</param>
-    public Task AddAsync(ConsumeContext context, Guid messageId, object content)
+    /// <param name="cancellation">Stops waiting.</param>
+    public Task AddAsync(InboxEntry entry, object content, CancellationToken cancellation)
     {
         var message = new ImportedMessage
         {
-            MessageId = messageId,
-            Queue = context.ReceiveContext.InputAddress.Segments[^1],
+            MessageId = entry.MessageId,
+            Queue = entry.Endpoint,
             Type = content.GetType().FullName!,
             Body = [],
         };
         return ImportStep.Of(message, content, _set).Min(step => (long?)step.AtMs) is { } atMs
-            ? _groups.WriteAsync(
-                message with { AtMs = atMs, Body = Outbox.Serialize(content) }, context.CancellationToken)
+            ? _groups.WriteAsync(message with { AtMs = atMs, Body = Outbox.Serialize(content) }, cancellation)
             : Task.CompletedTask;
     }
 
