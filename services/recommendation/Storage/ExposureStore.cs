@@ -22,7 +22,8 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
             order by 1, 2
             on conflict (experiment, unit) do update
             set answers = exposures.answers + excluded.answers,
-                first_at = least(exposures.first_at, excluded.first_at)
+                arm = case when exposures.answers > 0 then exposures.arm else excluded.arm end,
+                first_at = least(case when exposures.answers > 0 then exposures.first_at end, excluded.first_at)
             """;
 
         var within = answers.Where(answer => answer.Id.Experiment > 0).ToArray();
@@ -51,25 +52,28 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
     }
 
     /// <summary>Adds outcomes that fall into their visitor's window, in the connection's transaction.</summary>
+    /// <remarks>
+    /// Answers are stored a moment after they are given, so a click can come first. Its row has no answers, and counts
+    /// once the answer has said which arm it was.
+    /// </remarks>
     public static Task CreditAsync(
         NpgsqlConnection connection, IReadOnlyCollection<Credit> credits, CancellationToken cancellation)
     {
         const string Sql = """
-            update exposures
-            set clicks = exposures.clicks + sums.clicks, carts = exposures.carts + sums.carts,
-                orders = exposures.orders + sums.orders, revenue = exposures.revenue + sums.revenue
-            from (
-                select credit.experiment, credit.unit, sum(credit.clicks)::bigint as clicks,
-                       sum(credit.carts)::bigint as carts, sum(credit.orders)::bigint as orders,
-                       sum(credit.revenue)::bigint as revenue
-                from unnest(@Experiments, @Units, @Times, @Clicks, @Carts, @Orders, @Revenues)
-                     as credit (experiment, unit, at, clicks, carts, orders, revenue)
-                join exposures seen on seen.experiment = credit.experiment and seen.unit = credit.unit
-                join experiments on experiments.number = credit.experiment
-                where credit.at <= seen.first_at
-                    + (experiments.body ->> 'windowHours')::float8 * interval '1 hour'
-                group by 1, 2) sums
-            where exposures.experiment = sums.experiment and exposures.unit = sums.unit
+            insert into exposures (experiment, unit, arm, first_at, answers, clicks, carts, orders, revenue)
+            select credit.experiment, credit.unit, 0, min(served_at), 0, sum(credit.clicks), sum(credit.carts),
+                   sum(credit.orders), sum(credit.revenue)
+            from unnest(@Experiments, @Units, @Served, @Times, @Clicks, @Carts, @Orders, @Revenues)
+                 as credit (experiment, unit, served_at, at, clicks, carts, orders, revenue)
+            join experiments on experiments.number = credit.experiment
+            left join exposures seen on seen.experiment = credit.experiment and seen.unit = credit.unit
+            where credit.at <= coalesce(seen.first_at, served_at)
+                + (experiments.body ->> 'windowHours')::float8 * interval '1 hour'
+            group by 1, 2
+            order by 1, 2
+            on conflict (experiment, unit) do update
+            set clicks = exposures.clicks + excluded.clicks, carts = exposures.carts + excluded.carts,
+                orders = exposures.orders + excluded.orders, revenue = exposures.revenue + excluded.revenue
             """;
 
         var within = credits.Where(credit => credit.Answer.Experiment > 0).ToArray();
@@ -81,6 +85,7 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
                 {
                     Experiments = within.Select(credit => credit.Answer.Experiment).ToArray(),
                     Units = within.Select(credit => credit.Answer.Unit).ToArray(),
+                    Served = within.Select(credit => credit.Answer.ServedAt).ToArray(),
                     Times = within.Select(credit => credit.At.ToUniversalTime()).ToArray(),
                     Clicks = within.Select(credit => credit.Clicks).ToArray(),
                     Carts = within.Select(credit => credit.Carts).ToArray(),
@@ -106,7 +111,7 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
                        coalesce(sum(revenue) filter (where first_at <= @before), 0)::float8 as revenue,
                        coalesce(sum(revenue::float8 * revenue) filter (where first_at <= @before), 0) as squared
                 from exposures
-                where experiment = @Number
+                where experiment = @Number and exposures.answers > 0
                 group by arm
             ), answers as (
                 select arm, sum(answers)::bigint as answers, sum(empty)::bigint as empty, sum(slow)::bigint as slow,

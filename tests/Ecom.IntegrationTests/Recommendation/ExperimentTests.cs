@@ -69,6 +69,35 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
+    public async Task A_click_that_overtakes_its_answer_counts_once_the_answer_is_stored()
+    {
+        var clock = new SetClock(_now);
+        await using var shop = await StartAsync(clock);
+        await DraftAsync(shop, "quick", new { placement = "home", owner = "mia", arms = Arms(1, 2), windowHours = 1 });
+        await shop.Ops.PostAsync("/v1/experiments/quick/start", null);
+        var answer = await shop.AskAsync("placement=home&anonymousId=v1", found => found.Arm is not null);
+        await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 1);
+        await using var connection = await shop.ConnectAsync();
+        await connection.ExecuteAsync("delete from exposures");
+        async Task<JsonElement[]> ArmsAsync() =>
+            [.. (await shop.Ops.GetFromJsonAsync<JsonElement>("/v1/experiments/quick/results"))
+                .GetProperty("arms").EnumerateArray().Where(arm => arm.GetProperty("visitors").GetInt64() > 0)];
+
+        var click = RecommendationHost.Act(
+            InteractionKind.RecommendationClicked, "v1", answer.Products[0], answer.RecommendationId, _now);
+        await shop.PublishAsync(new InteractionsRecorded { Interactions = [click] });
+        await Eventually.BeTrueAsync(
+            () => connection.ExecuteScalarAsync<bool>("select exists (select from outcome_events where counted)"));
+        Assert.Empty(await ArmsAsync());
+
+        await shop.AskAsync("placement=home&anonymousId=v1");
+        clock.Now = _now.AddHours(2);
+        var counted = Assert.Single(await Eventually.ReadAsync(ArmsAsync, arms => arms.Length > 0));
+        Assert.Equal(answer.Arm, counted.GetProperty("arm").GetString());
+        Assert.Equal(1, counted.GetProperty("means").GetProperty("click").GetProperty("mean").GetDouble());
+    }
+
+    [Fact]
     public async Task A_guard_rail_stops_an_arm_and_with_the_last_one_the_experiment()
     {
         var clock = new SetClock(_now);
