@@ -12,7 +12,7 @@ internal static class Redaction
 {
     public const string Mask = "***";
 
-    private static readonly HashSet<string> _plainTraits =
+    private static readonly HashSet<string> _plainPersonal =
         new(StringComparer.OrdinalIgnoreCase) { "country", "createdAt", "created_at", "purpose", "granted", "at" };
 
     /// <summary>The event as JSON that holds no clear e-mail, phone, address, card or IP.</summary>
@@ -36,12 +36,12 @@ internal static class Redaction
                     }
                 }
 
-                WriteProperties(writer, root, inTraits: false, personal);
+                WriteProperties(writer, root, inPersonal: false, personal);
                 writer.WriteEndObject();
             }
             else
             {
-                Write(writer, root, name: null, inTraits: false, personal);
+                Write(writer, root, name: null, inPersonal: false, personal);
             }
         }
 
@@ -49,26 +49,26 @@ internal static class Redaction
     }
 
     private static void Write(
-        Utf8JsonWriter writer, JsonElement value, string? name, bool inTraits, PersonalData personal)
+        Utf8JsonWriter writer, JsonElement value, string? name, bool inPersonal, PersonalData personal)
     {
         switch (value.ValueKind)
         {
             case JsonValueKind.Object:
                 writer.WriteStartObject();
-                WriteProperties(writer, value, inTraits, personal);
+                WriteProperties(writer, value, inPersonal, personal);
                 writer.WriteEndObject();
                 break;
             case JsonValueKind.Array:
                 writer.WriteStartArray();
                 foreach (var item in value.EnumerateArray())
                 {
-                    Write(writer, item, name, inTraits, personal);
+                    Write(writer, item, name, inPersonal, personal);
                 }
 
                 writer.WriteEndArray();
                 break;
             case JsonValueKind.String or JsonValueKind.Number when name is not null:
-                WriteScalar(writer, value, name, inTraits, personal);
+                WriteScalar(writer, value, name, inPersonal, personal);
                 break;
             default:
                 value.WriteTo(writer);
@@ -77,17 +77,20 @@ internal static class Redaction
     }
 
     private static void WriteProperties(
-        Utf8JsonWriter writer, JsonElement value, bool inTraits, PersonalData personal)
+        Utf8JsonWriter writer, JsonElement value, bool inPersonal, PersonalData personal)
     {
         foreach (var property in value.EnumerateObject())
         {
             writer.WritePropertyName(property.Name);
-            Write(writer, property.Value, property.Name, inTraits || property.Name == "traits", personal);
+
+            // The parts of an address have names of any kind.
+            var holdsPersonal = property.Name == "traits" || PersonalValues.IsPersonal(property.Name);
+            Write(writer, property.Value, property.Name, inPersonal || holdsPersonal, personal);
         }
     }
 
     private static void WriteScalar(
-        Utf8JsonWriter writer, JsonElement value, string name, bool inTraits, PersonalData personal)
+        Utf8JsonWriter writer, JsonElement value, string name, bool inPersonal, PersonalData personal)
     {
         var text = value.ValueKind == JsonValueKind.String ? Readable(value) : value.GetRawText();
         if (text is null)
@@ -100,7 +103,7 @@ internal static class Redaction
         {
             writer.WriteStringValue(hashed is null ? Mask : personal.Seal(hashed));
         }
-        else if (PersonalValues.IsPersonal(name) || (inTraits && !_plainTraits.Contains(name)))
+        else if (PersonalValues.IsPersonal(name) || (inPersonal && !_plainPersonal.Contains(name)))
         {
             writer.WriteStringValue(Mask);
         }

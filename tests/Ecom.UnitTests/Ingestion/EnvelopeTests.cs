@@ -221,6 +221,23 @@ public sealed class EnvelopeTests
         Assert.Equal("example.org", again.EmailDomain);
     }
 
+    [Theory]
+    [InlineData("address")]
+    [InlineData("shipping_address")]
+    [InlineData("billingAddress")]
+    public void Of_a_postal_address_in_a_refused_event_only_the_country_is_kept(string name)
+    {
+        var refused = Read.Json($$"""
+            {"event":"Cart Shared","properties":{"{{name}}":
+             {"line1":"High St","more":{"lines":["Flat B"]},"zip":90210,"country":"GB"},"note":"gift"} }
+            """);
+
+        Assert.Contains(
+            """{"line1":"***","more":{"lines":["***"]},"zip":"***","country":"GB"},"note":"gift"}""",
+            refused.Payload,
+            StringComparison.Ordinal);
+    }
+
     [Fact]
     public void What_is_kept_of_a_refused_event_holds_no_address_in_its_texts()
     {
