@@ -20,7 +20,7 @@ internal sealed partial class IngestionOptions
     [Range(1_024, 64 * 1024 * 1024)]
     public int MaxBatchBytes { get; init; } = 1024 * 1024;
 
-    /// <summary>Most events, or products, in one request. Default 500.</summary>
+    /// <summary>Most events, or products, in one request; libraries may send five times as many. Default 500.</summary>
     [Range(1, 10_000)]
     public int MaxBatchEvents { get; init; } = 500;
 

@@ -25,8 +25,8 @@ internal sealed record EventDoor(bool IsOfLibraries, string? KeyParameter = null
             var answer = await next(context);
             return (answer as INestedHttpResult)?.Result switch
             {
-                Accepted<BatchAnswer> { Value: { Accepted: 0, Duplicates: 0, Results: [_, ..] all } } =>
-                    IngestionProblems.AllRejected(all),
+                Accepted<BatchAnswer> { Value: { Accepted: 0, Duplicates: 0, Results: [_, ..] all } }
+                    when !IsRudderApp(context.HttpContext.Request) => IngestionProblems.AllRejected(all),
                 Accepted<BatchAnswer> batch => TypedResults.Ok(batch.Value),
                 Accepted<TrackAnswer> one => TypedResults.Ok(one.Value),
                 _ => answer,
@@ -47,10 +47,24 @@ internal sealed record EventDoor(bool IsOfLibraries, string? KeyParameter = null
         }
     }
 
+    /// <summary>How many events a batch may have, where other senders may send <paramref name="usual"/>.</summary>
+    /// <remarks>Libraries cut batches by bytes, up to Segment's 2,500 events, and drop one that is refused.</remarks>
+    public static int MostEvents(HttpContext context, int usual) =>
+        IsLibrary(context) && context.GetEndpoint()!.Metadata.GetMetadata<EventDoor>()!.KeyParameter is null
+            ? 5 * usual
+            : usual;
+
+    // RudderStack's libraries for phones give no name of their own. They send a batch that failed again, and nothing
+    // newer, so they get 200 even for refused events, which are kept as rejections.
+    private static bool IsRudderApp(HttpRequest request) =>
+        request.Headers.ContainsKey("AnonymousId") && request.Headers.Origin.Count == 0
+        && request.Headers.Authorization.ToString().StartsWith("Basic ", StringComparison.OrdinalIgnoreCase);
+
     private static bool IsLibrary(HttpContext context) =>
         context.GetEndpoint()?.Metadata.GetMetadata<EventDoor>() is { } door
         && (door.IsOfLibraries
             || context.Features.Get<KeyInBody>() is not null
+            || IsRudderApp(context.Request)
             || (context.Request.Headers.UserAgent is [{ } program]
                 && Array.Exists(_libraries, name => program.StartsWith(name, StringComparison.OrdinalIgnoreCase))));
 }

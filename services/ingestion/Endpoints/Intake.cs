@@ -62,10 +62,10 @@ internal sealed class Intake(
             return IngestionProblems.Malformed(error.Message);
         }
 
-        if (batch.Events.Count > options.Value.MaxBatchEvents)
+        var most = EventDoor.MostEvents(context, options.Value.MaxBatchEvents);
+        if (batch.Events.Count > most)
         {
-            return IngestionProblems.TooLarge(
-                $"{batch.Events.Count} entries, at most {options.Value.MaxBatchEvents} in one request.");
+            return IngestionProblems.TooLarge($"{batch.Events.Count} entries, at most {most} in one request.");
         }
 
         var receipt = NewReceipt(context, batch.SentAt) with

@@ -14,7 +14,9 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
         { "python-2", new SentRequest("/v1/batch", Batch("python-2", withKey: true)) { Compression = "gzip" } },
         { "python", new SentRequest("/v1/batch", Batch("python", withKey: true)) },
         { "java", new SentRequest("/v1/import", Batch("java")) { User = Key, Compression = "gzip" } },
-        { "dotnet", new SentRequest("/v1/import", Batch("dotnet", withKey: true)) { User = Key } },
+        { "dotnet", new SentRequest("/v1/import", DotNetBatch("dotnet")) { User = Key } },
+        { "csharp", new SentRequest("/v1/b", DotNetBatch("csharp")) { ContentType = null, Compression = "gzip" } },
+        { "rudder-phone", OfRudderPhone(Batch("rudder-phone")) },
         {
             "php", new SentRequest("/v1/batch", Batch("php"))
             {
@@ -31,9 +33,10 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
             }
         },
         {
-            "rudder-dotnet", new SentRequest("/v1/batch", Batch("rudder-dotnet"))
+            "rudder-dotnet", new SentRequest("/v1/batch", DotNetBatch("rudder-dotnet"))
             {
                 User = Key,
+                Compression = "gzip",
                 Headers = new Dictionary<string, string> { ["User-Agent"] = "RudderAnalytics.NET/2.0.0" },
             }
         },
@@ -158,6 +161,30 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
     }
 
     [Fact]
+    public async Task A_refused_event_does_not_hold_up_a_phone_that_would_send_it_for_ever()
+    {
+        var reply = await OfRudderPhone("""{"batch":[{"type":"track","event":"Order Completed","userId":"u"}]}""")
+            .ToAsync(ingestion.Service);
+
+        Assert.Equal((200, "rejected"), (reply.Status, reply.StatusOf(0)));
+    }
+
+    [Theory]
+    [InlineData(2_500, 200, 2_500)]
+    [InlineData(2_501, 413, 0)]
+    public async Task A_library_may_send_as_many_events_at_once_as_Segment_takes(int events, int status, int stored)
+    {
+        var views = Enumerable.Range(0, events).Select(number => IngestionFixture.View($"burst-{events}-{number}"));
+
+        var reply = await new SentRequest("/v1/b", $$"""{"batch":[{{string.Join(',', views)}}],"writeKey":"{{Key}}"}""")
+            .ToAsync(ingestion.Service);
+
+        Assert.Equal(status, reply.Status);
+        Assert.Equal(stored, await ingestion.ScalarAsync<int>(
+            "select count(*) from events where message_id like @ids", new { ids = $"burst-{events}-%" }));
+    }
+
+    [Fact]
     public async Task A_wrong_key_in_the_body_is_401_with_a_challenge()
     {
         var reply = await new SentRequest("/v1/b", """{"batch":[],"writeKey":"none-such"}""")
@@ -217,6 +244,24 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
         {"batch":[{{IngestionFixture.View(messageId)}}],"sentAt":"2026-12-18T00:00:00.000+0000"
          {{(withKey ? $",\"writeKey\":\"{Key}\"" : "")}} }
         """;
+
+    // .NET's libraries write what is absent as null, and local times with seven decimals.
+    private static string DotNetBatch(string messageId) => $$"""
+        {"batch":[{"type":"track","event":"Product Viewed","messageId":"{{messageId}}","userId":"u","anonymousId":null,
+          "properties":{"product_id":"p"},"timestamp":"2026-03-01T11:00:00.1234567+01:00","sentAt":null,
+          "integrations":null,"context":{"library":{"name":"Analytics"} } }],"writeKey":"{{Key}}"}
+        """;
+
+    private static SentRequest OfRudderPhone(string batch) => new("/v1/batch", batch)
+    {
+        User = Key,
+        Compression = "gzip",
+        Headers = new Dictionary<string, string>
+        {
+            ["AnonymousId"] = "cGhvbmU=",
+            ["User-Agent"] = "Dalvik/2.1.0 (Linux; U; Android 13; Pixel 7 Build/TQ3A)",
+        },
+    };
 
     private Task<int> CountAsync(string messageId) => ingestion.ScalarAsync<int>(
         "select count(*) from events where message_id = @messageId", new { messageId });

@@ -9,7 +9,7 @@ namespace Ecom.IntegrationTests.Ingestion;
 /// <summary>A request as a library or a page sends it, byte by byte.</summary>
 public sealed record SentRequest(string Path, string Body)
 {
-    public string ContentType { get; init; } = "application/json";
+    public string? ContentType { get; init; } = "application/json";
 
     /// <summary>gzip, deflate or br.</summary>
     public string? Compression { get; init; }
@@ -35,7 +35,7 @@ public sealed record SentRequest(string Path, string Body)
         if (Method == HttpMethod.Post)
         {
             request.Content = new ByteArrayContent(body);
-            request.Content.Headers.ContentType = MediaTypeHeaderValue.Parse(ContentType);
+            request.Content.Headers.ContentType = ContentType is null ? null : MediaTypeHeaderValue.Parse(ContentType);
             if (Compression is not null)
             {
                 request.Content.Headers.ContentEncoding.Add(Compression);
