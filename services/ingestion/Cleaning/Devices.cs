@@ -18,9 +18,10 @@ internal static partial class Devices
     public static string? Named(string? category) =>
         category?.ToLowerInvariant() is ("mobile" or "tablet" or "desktop") and var kind ? kind : null;
 
-    // An Android that does not say "Mobile" is a tablet.
+    // A browser on Android that does not say "Mobile" is on a tablet. Apps never say it.
     [GeneratedRegex(
-        "ipad|tablet|kindle|silk/|android(?!.*mobile)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+        "ipad|tablet|kindle|silk/|^mozilla.*android(?!.*mobile)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Tablet();
 
     [GeneratedRegex("mobi|iphone|ipod|android", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

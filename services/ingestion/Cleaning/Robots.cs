@@ -7,8 +7,9 @@ internal static partial class Robots
 {
     public static bool IsRobot(string? userAgent) => userAgent is not null && Known().IsMatch(userAgent);
 
+    // Cubot makes phones.
     [GeneratedRegex(
-        @"bot\b|bot[/;\s-]|crawl|spider|slurp|headless|phantomjs|selenium|puppeteer|playwright|scrapy|python-requests"
+        @"(?<!\bcu)bot\b|crawl|spider|slurp|headless|phantomjs|selenium|puppeteer|playwright|scrapy|python-requests"
         + @"|curl/|wget/|facebookexternalhit|mediapartners|lighthouse|pingdom|uptime",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Known();

@@ -10,6 +10,7 @@ public sealed class DevicesTests
     [InlineData("Mozilla/5.0 (Linux; Android 13; SM-X700) Chrome/120.0 Safari/537.36", "tablet")]
     [InlineData("Mozilla/5.0 (iPad; CPU OS 16_0 like Mac OS X) AppleWebKit/605.1 Mobile/15E148", "tablet")]
     [InlineData("Mozilla/5.0 (Windows NT 10.0; Win64; x64) Chrome/120.0 Safari/537.36", "desktop")]
+    [InlineData("Dalvik/2.1.0 (Linux; U; Android 13; Pixel 7 Build/TQ3A)", "mobile")]
     [InlineData(null, null)]
     public void A_user_agent_tells_what_somebody_holds(string? userAgent, string? kind) =>
         Assert.Equal(kind, Devices.KindOf(userAgent));

@@ -131,12 +131,14 @@ public sealed class VocabularyTests
         Assert.Equal("/reset", Read.Message<Interaction>(read).PagePath);
     }
 
-    [Fact]
-    public void A_robot_is_marked_by_its_user_agent_and_kept()
+    [Theory]
+    [InlineData("Mozilla/5.0 (compatible; Googlebot/2.1)", true)]
+    [InlineData("Mozilla/5.0 (Linux; Android 10; CUBOT X30) Chrome/120.0 Mobile Safari/537.36", false)]
+    public void A_robot_is_marked_by_its_user_agent_and_kept(string userAgent, bool isRobot)
     {
-        var read = Read.Track("Cart Viewed", new { }, new { userAgent = "Mozilla/5.0 (compatible; Googlebot/2.1)" });
+        var read = Read.Track("Cart Viewed", new { }, new { userAgent });
 
-        Assert.True(Read.Message<Interaction>(read).Source.IsBot);
+        Assert.Equal(isRobot, Read.Message<Interaction>(read).Source.IsBot);
     }
 
     [Fact]
