@@ -112,10 +112,11 @@ internal sealed class History : IDisposable
         }
     }
 
-    // What has no id stands alone, but for the parts of one JSON object.
+    // What has no id stands alone, but for the parts of one JSON object and the rows of one list.
     private static bool BelongTogether(Record one, Record other) =>
         one.Kind == other.Kind && one.Key == other.Key && (one.Kind != RecordKind.Products || one.Table == other.Table)
-        && (one.Key.Length > 0 || (one.Table == other.Table && one.Line == other.Line));
+        && (one.Key.Length > 0
+            || (one.Table == other.Table && (one.Line == other.Line || OtherEvents.AreOneList(one, other))));
 
     private void Add(PreparedEvent item)
     {

@@ -83,7 +83,8 @@ internal sealed class OrderEvents(EventJson json)
         EventJson.Write(to, "tax", order.Tax);
     }
 
-    private static void WriteLines(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines)
+    /// <summary>Writes lines of an order as <c>products</c>.</summary>
+    internal static void WriteLines(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines)
     {
         to.WriteStartArray("products");
         if (!order.HasLines)

@@ -55,6 +55,7 @@ internal sealed class OrderIntake(
             }
         }
 
+        var payment = rows.First(Targets.Payment) is null ? null : PaymentJson.Attempt(json, order, rows, faults);
         if (faults.Found.Count > 0)
         {
             figures.AddUnread(lines);
@@ -70,9 +71,9 @@ internal sealed class OrderIntake(
             add(item);
         }
 
-        if (rows.First(Targets.Payment) is not null)
+        if (payment is not null)
         {
-            add(PaymentJson.Attempt(json, order, rows));
+            add(payment);
         }
     }
 

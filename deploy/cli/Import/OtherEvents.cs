@@ -12,6 +12,16 @@ internal sealed class OtherEvents(EventJson json, People people)
         "Product Reviewed", "Recommendation Shown", "Recommendation Clicked",
     };
 
+    private static readonly HashSet<string> _lists =
+        new(StringComparer.OrdinalIgnoreCase) { "Product List Viewed", "Cart Viewed", "Checkout Started" };
+
+    private static readonly string[] _ofOneList = [Targets.Event, Targets.Time, Targets.Customer, Targets.Visitor];
+
+    /// <summary>Whether two rows of a file are products of the same list, cart or checkout.</summary>
+    public static bool AreOneList(Record one, Record other) =>
+        one[Targets.Event] is { } name && _lists.Contains(name)
+        && Array.TrueForAll(_ofOneList, target => one[target] == other[target]);
+
     /// <summary>The events of a row, or of the rows of one object. Only the first of these has a name.</summary>
     public IEnumerable<(string? Name, PreparedEvent Item)> Of(IReadOnlyList<Record> rows, Faults faults)
     {
@@ -44,8 +54,7 @@ internal sealed class OtherEvents(EventJson json, People people)
 
         var actor = people.ActorOf(rows, $"payment-{payment}");
         people.Facts.Learn(actor.Customer, rows, at);
-        var attempted = PaymentJson.Write(json, rows, at, actor, rows.First(Targets.Order), amount.Value,
-            rows.Currency(), rows.With("succeeded")?.Flag("succeeded", faults));
+        var attempted = PaymentJson.Attempt(json, rows, at, actor, amount.Value, faults);
         if (rows[0].Flag("disputed") != true)
         {
             return [("Payment Attempted", attempted)];
@@ -89,6 +98,11 @@ internal sealed class OtherEvents(EventJson json, People people)
         return json.Write(name, $"{source}-{EventJson.HashOf(Encoding.UTF8.GetBytes(what)):x16}", at, actor, to =>
         {
             WriteTexts(to, row, rows);
+            if (_lists.Contains(name) && rows.First(Targets.Product) is not null)
+            {
+                WriteProducts(to, rows);
+            }
+
             EventJson.Write(to, "quantity", row.Number(Targets.Quantity, faults));
             if (row.Number(Targets.Price, faults) is { } price)
             {
@@ -100,8 +114,25 @@ internal sealed class OtherEvents(EventJson json, People people)
             EventJson.Write(to, "position", row.Number("position", faults));
         }) with
         {
-            Rows = [new SourceRow(row.Table.Number, row.Line)],
+            Rows =
+            [
+                .. (_lists.Contains(name) ? rows : [row]).Select(one => new SourceRow(one.Table.Number, one.Line))
+                    .Distinct(),
+            ],
         };
+    }
+
+    private static void WriteProducts(Utf8JsonWriter to, IReadOnlyList<Record> rows)
+    {
+        to.WriteStartArray("products");
+        foreach (var product in rows.Select(row => row[Targets.Product]).OfType<string>())
+        {
+            to.WriteStartObject();
+            to.WriteString("product_id", product);
+            to.WriteEndObject();
+        }
+
+        to.WriteEndArray();
     }
 
     private static void WriteTexts(Utf8JsonWriter to, Record row, IReadOnlyList<Record> rows)

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace Ecom.Cli.Import;
 
 /// <summary>Payments, which fraud learns from: of payments' files, and of orders that name theirs.</summary>
@@ -22,34 +24,32 @@ internal static class PaymentJson
     ];
 
     /// <summary>The payment of an order.</summary>
-    public static PreparedEvent Attempt(EventJson json, ShopOrder order, IReadOnlyList<Record> rows) =>
-        Write(json, rows, order.PlacedAt, order.Actor, order.Id, order.Paid, order.Currency, succeeded: true);
-
-    /// <summary>A payment.</summary>
-    public static PreparedEvent Write(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor,
-        string? order, decimal amount, string? currency, bool? succeeded)
-    {
-        var id = rows.First(Targets.Payment)!;
-        return json.Write("Payment Attempted", $"{SourceOf(rows)}-payment-{id}", at, actor, to =>
+    public static PreparedEvent Attempt(EventJson json, ShopOrder order, IReadOnlyList<Record> rows, Faults faults) =>
+        Write(json, rows, order.PlacedAt, order.Actor, faults, to =>
         {
-            to.WriteString("payment_id", id);
-            EventJson.Write(to, "order_id", order);
+            to.WriteString("order_id", order.Id);
+            to.WriteNumber("amount", order.Paid);
+            EventJson.Write(to, "currency", order.Currency);
+            to.WriteBoolean("succeeded", true);
+            if (order.HasLines)
+            {
+                OrderEvents.WriteLines(to, order, order.Sold);
+            }
+        });
+
+    /// <summary>A payment of a file of payments.</summary>
+    public static PreparedEvent Attempt(
+        EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, decimal amount, Faults faults) =>
+        Write(json, rows, at, actor, faults, to =>
+        {
+            EventJson.Write(to, "order_id", rows.First(Targets.Order));
             to.WriteNumber("amount", amount);
-            EventJson.Write(to, "currency", currency);
-            foreach (var (field, name) in _texts)
+            EventJson.Write(to, "currency", rows.Currency());
+            if (rows.With("succeeded")?.Flag("succeeded", faults) is { } succeeded)
             {
-                EventJson.Write(to, name, rows.First(field));
+                to.WriteBoolean("succeeded", succeeded);
             }
-
-            if (succeeded is not null)
-            {
-                to.WriteBoolean("succeeded", succeeded.Value);
-            }
-        }) with
-        {
-            Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
-        };
-    }
+        });
 
     /// <summary>A chargeback of a payment.</summary>
     public static PreparedEvent Dispute(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor)
@@ -59,6 +59,25 @@ internal static class PaymentJson
         {
             to.WriteString("payment_id", id);
             EventJson.Write(to, "reason", rows.First("disputeReason"));
+        }) with
+        {
+            Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
+        };
+    }
+
+    private static PreparedEvent Write(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor,
+        Faults faults, Action<Utf8JsonWriter> writeOwn)
+    {
+        var id = rows.First(Targets.Payment)!;
+        return json.Write("Payment Attempted", $"{SourceOf(rows)}-payment-{id}", at, actor, to =>
+        {
+            to.WriteString("payment_id", id);
+            writeOwn(to);
+            EventJson.Write(to, "gift_card_amount", rows.Number("giftCardAmount", faults));
+            foreach (var (field, name) in _texts)
+            {
+                EventJson.Write(to, name, rows.First(field));
+            }
         }) with
         {
             Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],

@@ -54,6 +54,7 @@ internal static class Targets
     {
         Quantity, Price, LinePrice, "lineDiscount", DiscountPercent, "lineShipping", "lineTax", "listPrice", "cost",
         Returned, "total", "subtotal", "shipping", "tax", Discount, "refunded", "stock", "amount", "rating", "position",
+        "giftCardAmount",
     };
 
     private static readonly string[] _counts = [Quantity, Returned, DiscountPercent, "stock", "rating", "position"];
