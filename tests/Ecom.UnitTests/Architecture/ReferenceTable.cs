@@ -34,6 +34,9 @@ internal static class ReferenceTable
         ],
     };
 
+    private static readonly string[] _prefixes =
+        [.. _services.Concat(_allowed.Keys).Select(project => project + ".").OrderByDescending(name => name.Length)];
+
     public static IReadOnlyList<string> Services => _services;
 
     /// <summary>Null if the reference is allowed, else what to do about it.</summary>
@@ -60,9 +63,7 @@ internal static class ReferenceTable
 
     /// <summary>Project that a type belongs to by its name, since namespaces begin with the project's name.</summary>
     public static string? ProjectOf(string type) =>
-        _services.Concat(_allowed.Keys)
-            .Where(project => type.StartsWith(project + ".", StringComparison.Ordinal))
-            .MaxBy(project => project.Length);
+        Array.Find(_prefixes, prefix => type.StartsWith(prefix, StringComparison.Ordinal))?[..^1];
 
     private static bool IsKnown(string project) => _services.Contains(project) || _allowed.ContainsKey(project);
 }

@@ -8,6 +8,9 @@ namespace Ecom.UnitTests.Tidy;
 /// <summary>Pages, messages and comments use everyday English: a rare word costs every reader time.</summary>
 public sealed class WordingTests
 {
+    private const RegexOptions Options =
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Compiled;
+
     // A regular expression, and what to write instead.
     private static readonly (Regex Word, string Instead)[] _stilted =
     [
@@ -85,8 +88,10 @@ public sealed class WordingTests
             .DistinctBy(token => token.Text).Select(token => (FullSpan: token.Span, Text: WordsOf(token.Text)));
         return Find([.. _stilted, .. _stiltedInCode], [.. comments, .. texts]).Concat(Find(_stiltedInNames, names));
 
-        IEnumerable<string> Find((Regex, string)[] words, IEnumerable<(TextSpan FullSpan, string Text)> places) =>
-            places.SelectMany(found => Stilted(words, file.Path, LineOf(file, found.FullSpan), found.Text));
+        IEnumerable<string> Find(
+            (Regex Word, string)[] words, IEnumerable<(TextSpan FullSpan, string Text)> places) =>
+            places.Where(found => Array.Exists(words, word => word.Word.IsMatch(found.Text)))
+                .SelectMany(found => Stilted(words, file.Path, LineOf(file, found.FullSpan), found.Text));
     }
 
     private static string WordsOf(string name) => Regex.Replace(name, "_|(?<=[a-z])(?=[A-Z])", " ");
@@ -110,6 +115,5 @@ public sealed class WordingTests
             or SyntaxKind.SingleLineRawStringLiteralToken or SyntaxKind.MultiLineRawStringLiteralToken;
 
     private static (Regex Word, string Instead) Word(string pattern, string instead) =>
-        (new Regex($@"(?<![\w-])({pattern})(?![\w-])", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant),
-            instead);
+        (new Regex($@"(?<![\w-])({pattern})(?![\w-])", Options), instead);
 }
