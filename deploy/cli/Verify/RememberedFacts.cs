@@ -36,17 +36,16 @@ internal sealed class RememberedFacts(SystemClient client, ShopTruth truth, Comp
 
     private static readonly Counter[] _ofDevices = [new("device_payments", 1, DeedKind.Payment)];
 
-    public async Task CompareAsync(Selection asked, CancellationToken cancellation)
+    public async Task CompareAsync(Selection asked, FraudPayments fraud, CancellationToken cancellation)
     {
         await CompareStoreAsync(Subject.Customer, asked.Customers, _ofCustomers, truth.Of, cancellation);
         await CompareStoreAsync(Subject.Card, asked.Cards, _ofCards, card => truth.Cards[card], cancellation);
         await CompareStoreAsync(
             Subject.Device, asked.Devices, _ofDevices, device => truth.Devices[device], cancellation);
         await CompareUnitsAsync(asked.Products, cancellation);
-        await CompareFraudAsync(Subject.Customer, asked.Customers, _fraudOfCustomers, truth.Of, cancellation);
-        await CompareFraudAsync(Subject.Card, asked.Cards, _fraudOfCards, card => truth.Cards[card], cancellation);
-        await CompareFraudAsync(
-            Subject.Device, asked.Devices, _ofDevices, device => truth.Devices[device], cancellation);
+        await CompareFraudAsync(Subject.Customer, asked.Customers, _fraudOfCustomers, fraud.OfCustomer, cancellation);
+        await CompareFraudAsync(Subject.Card, asked.Cards, _fraudOfCards, fraud.OfCard, cancellation);
+        await CompareFraudAsync(Subject.Device, asked.Devices, _ofDevices, fraud.OfDevice, cancellation);
     }
 
     private async Task CompareStoreAsync(

@@ -96,7 +96,8 @@ internal sealed class SalesFacts(
         double? Number(int column) => reader.IsDBNull(column) ? null : reader.GetDouble(column);
     }
 
-    private static string ConnectionStringOf(InstanceDirectory instance, string service) =>
+    /// <summary>How a running service reaches its tables.</summary>
+    internal static string ConnectionStringOf(InstanceDirectory instance, string service) =>
         instance.Processes.Find(service) is { } process
         && OwnProcesses.EnvironmentOf(process).TryGetValue("ConnectionStrings__Postgres", out var found)
             ? found

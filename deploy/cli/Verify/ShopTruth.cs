@@ -19,6 +19,8 @@ internal sealed class ShopTruth
     private readonly Dictionary<string, List<Deed>> _cards = [];
     private readonly Dictionary<string, List<Deed>> _devices = [];
     private readonly HashSet<string> _cancelled = [];
+    private readonly HashSet<string> _payments = [];
+    private readonly List<CountedPayment> _robotPayments = [];
 
     public IReadOnlyCollection<string> Customers => _customers.Keys;
 
@@ -28,10 +30,15 @@ internal sealed class ShopTruth
 
     public IReadOnlyDictionary<string, List<Deed>> Devices => _devices;
 
+    public IReadOnlyList<CountedPayment> RobotPayments => _robotPayments;
+
+    public bool HasPayment(string paymentId) => _payments.Contains(paymentId);
+
+    public IEnumerable<string> BrowsersOf(string customer) => _links.GetValueOrDefault(customer, []);
+
     /// <summary>What a customer did, in whatever browser, signed in or not.</summary>
     public IEnumerable<Deed> Of(string customer) =>
-        _customers[customer].Concat(
-            _links.GetValueOrDefault(customer, []).SelectMany(browser => _browsers.GetValueOrDefault(browser, [])));
+        _customers[customer].Concat(BrowsersOf(customer).SelectMany(id => _browsers.GetValueOrDefault(id, [])));
 
     /// <summary>Whether a deed is no order that was cancelled, nor a refund of one.</summary>
     public bool Stands(Deed deed) => deed.Order is null || !_cancelled.Contains(deed.Order);
@@ -93,12 +100,15 @@ internal sealed class ShopTruth
 
     public void Add(PaymentAttempted payment)
     {
+        _payments.Add(payment.PaymentId);
+        var deed = new Deed(DeedKind.Payment, Ms(payment.AttemptedAt), payment.Amount.BaseAmount);
         if (payment.Source.IsBot)
         {
+            _robotPayments.Add(
+                new(deed, payment.CustomerId, payment.AnonymousId, payment.CardHash, payment.Source.DeviceId));
             return;
         }
 
-        var deed = new Deed(DeedKind.Payment, Ms(payment.AttemptedAt), payment.Amount.BaseAmount);
         Add(payment.CustomerId, payment.AnonymousId, deed);
         if (payment.CardHash is { } card)
         {

@@ -49,7 +49,8 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
         SystemClient client, ShopTruth truth, Selection asked, CancellationToken cancellation)
     {
         var comparison = new Comparison { HasErased = await SalesFacts.HasErasedAsync(instance, cancellation) };
-        await new RememberedFacts(client, truth, comparison, clock).CompareAsync(asked, cancellation);
+        var fraud = await FraudPayments.ReadAsync(instance, truth, cancellation);
+        await new RememberedFacts(client, truth, comparison, clock).CompareAsync(asked, fraud, cancellation);
         await new ProfileFacts(client, truth, comparison).CompareAsync(asked, cancellation);
         await new SalesFacts(instance, truth, comparison, clock).CompareAsync(asked, cancellation);
         return comparison;

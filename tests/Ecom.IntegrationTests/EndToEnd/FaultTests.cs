@@ -34,6 +34,7 @@ public sealed class FaultTests(ITestOutputHelper output)
             Assert.All(report.Faults, fault => Assert.Null(fault.Failure));
             Assert.All(report.Findings.Counts, count => Assert.Equal(0, count.Value));
             Assert.True(report.Findings.Recounted > 1_000, "The recount compared next to nothing.");
+            await SendWhatOnlyFraudCountsAsync(new InstanceDirectory(folder));
             await WrongAnswersAreNamedAsync(new InstanceDirectory(folder));
             await ReleasedRoutesAreThereAsync(new InstanceDirectory(folder));
         }
@@ -41,6 +42,25 @@ public sealed class FaultTests(ITestOutputHelper output)
         {
             await EcomSystem.RemoveAsync(folder, CancellationToken.None);
         }
+    }
+
+    // Neither is a wrong answer.
+    private static async Task SendWhatOnlyFraudCountsAsync(InstanceDirectory instance)
+    {
+        using var client = new SystemClient(instance);
+        var currency = "GBP";
+        var assessed = new { paymentId = "assessed", customerId = "c-4", deviceId = "d-4", amount = 700, currency };
+        await client.PostAsync("fraud", "/v1/assess", assessed, default);
+        var robot = new
+        {
+            userId = "c-5",
+            @event = "Payment Attempted",
+            context = new { userAgent = "Googlebot/2.1" },
+            properties = new { payment_id = "robot", amount = 9, currency },
+        };
+        await client.PostAsync("ingestion", "/v1/track", robot, default);
+        await new Backlog(client).DrainAsync(_ => { }, default);
+        Assert.NotNull(await client.GetAsync("fraud", "/v1/decisions/robot", default));
     }
 
     private static async Task WrongAnswersAreNamedAsync(InstanceDirectory instance)

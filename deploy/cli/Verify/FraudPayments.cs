@@ -1,0 +1,64 @@
+using Ecom.Cli.Infrastructure;
+using Npgsql;
+
+namespace Ecom.Cli.Verify;
+
+/// <summary>A payment, and whose counts it is in.</summary>
+internal sealed record CountedPayment(Deed Deed, string? Customer, string? Browser, string? Card, string? Device);
+
+/// <summary>Payments that only fraud counts: robots', and those that were assessed but never sent as events.</summary>
+internal sealed class FraudPayments
+{
+    private readonly ShopTruth _truth;
+    private readonly ILookup<string?, Deed> _customers;
+    private readonly ILookup<string?, Deed> _browsers;
+    private readonly ILookup<string?, Deed> _cards;
+    private readonly ILookup<string?, Deed> _devices;
+
+    private FraudPayments(ShopTruth truth, IReadOnlyList<CountedPayment> all)
+    {
+        _truth = truth;
+        _customers = all.ToLookup(one => one.Customer, one => one.Deed);
+        _browsers = all.Where(one => one.Customer is null).ToLookup(one => one.Browser, one => one.Deed);
+        _cards = all.ToLookup(one => one.Card, one => one.Deed);
+        _devices = all.ToLookup(one => one.Device, one => one.Deed);
+    }
+
+    /// <summary>Takes robots' payments from the log, and those that it lacks from fraud's decisions.</summary>
+    public static async Task<FraudPayments> ReadAsync(
+        InstanceDirectory instance, ShopTruth truth, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select payment_id, attempted_at, base_amount, customer_id, anonymous_id, card_hash, device_id
+            from decisions where arrival = 'Request'
+            """;
+
+        await using var connection = new NpgsqlConnection(SalesFacts.ConnectionStringOf(instance, "fraud"));
+        await connection.OpenAsync(cancellation);
+        await using var command = new NpgsqlCommand(Sql, connection) { CommandTimeout = 0 };
+        await using var row = await command.ExecuteReaderAsync(cancellation);
+        List<CountedPayment> all = [.. truth.RobotPayments];
+        while (await row.ReadAsync(cancellation))
+        {
+            if (!truth.HasPayment(row.GetString(0)))
+            {
+                var at = row.GetFieldValue<DateTimeOffset>(1).ToUnixTimeMilliseconds();
+                all.Add(new(new Deed(DeedKind.Payment, at, row.GetInt64(2)), Text(3), Text(4), Text(5), Text(6)));
+            }
+        }
+
+        return new FraudPayments(truth, all);
+
+        string? Text(int column) => row.IsDBNull(column) ? null : row.GetString(column);
+    }
+
+    /// <summary>The deeds of a customer, with these payments.</summary>
+    public IEnumerable<Deed> OfCustomer(string id) =>
+        [.. _truth.Of(id), .. _customers[id], .. _truth.BrowsersOf(id).SelectMany(browser => _browsers[browser])];
+
+    /// <summary>The deeds of a card, with these payments.</summary>
+    public IEnumerable<Deed> OfCard(string id) => _truth.Cards[id].Concat(_cards[id]);
+
+    /// <summary>The deeds of a device, with these payments.</summary>
+    public IEnumerable<Deed> OfDevice(string id) => _truth.Devices[id].Concat(_devices[id]);
+}
