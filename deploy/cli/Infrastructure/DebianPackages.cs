@@ -22,18 +22,16 @@ internal static class DebianPackages
     /// <summary>
     /// Folder of the newest PostgreSQL's programs, or of a given major version's; null if there is none.
     /// </summary>
-    public static string? PostgresPrograms(int? version = null)
-    {
-        const string Versions = "/usr/lib/postgresql";
-        return Directory.Exists(Versions)
-            ? Directory.EnumerateDirectories(Versions)
-                .Select(path => (Path: path, Number: int.TryParse(Path.GetFileName(path), out var n) ? n : 0))
-                .Where(found => version is null || found.Number == version)
-                .OrderByDescending(found => found.Number)
-                .Select(found => Path.Combine(found.Path, "bin"))
-                .FirstOrDefault(path => File.Exists(Path.Combine(path, "postgres")))
-            : null;
-    }
+    public static string? PostgresPrograms(int? version = null) =>
+        PostgresVersions("postgres").LastOrDefault(found => version is null || found.Number == version).Folder;
+
+    /// <summary>
+    /// Path of the oldest client program that can work with a server, since newer ones send settings that it does not
+    /// know; null if there is none.
+    /// </summary>
+    public static string? PostgresClientFor(string program, int serverVersion) =>
+        PostgresVersions(program).Where(found => found.Number >= serverVersion)
+            .Select(found => Path.Combine(found.Folder, program)).FirstOrDefault();
 
     /// <summary>Installs packages where they are missing, if permitted.</summary>
     /// <param name="wanted">Names of servers, for example <see cref="PostgresServer.Name"/>, or programs.</param>
@@ -78,6 +76,17 @@ internal static class DebianPackages
             throw new SetupException(
                 $"Still missing after the installation: {string.Join(", ", still)}. Try:\n  {install}");
         }
+    }
+
+    // Oldest first.
+    private static IEnumerable<(string Folder, int Number)> PostgresVersions(string program)
+    {
+        const string Versions = "/usr/lib/postgresql";
+        return (Directory.Exists(Versions) ? Directory.EnumerateDirectories(Versions) : [])
+            .Select(path => (
+                Folder: Path.Combine(path, "bin"), Number: int.TryParse(Path.GetFileName(path), out var n) ? n : 0))
+            .Where(found => File.Exists(Path.Combine(found.Folder, program)))
+            .OrderBy(found => found.Number);
     }
 
     private static string PackageOf(string server) => server switch

@@ -14,14 +14,21 @@ internal sealed class PostgresTools(string administrator)
     private static readonly string _jobs =
         Math.Clamp(Environment.ProcessorCount / 2, 1, 4).ToString(CultureInfo.InvariantCulture);
 
+    private static readonly string[] _rootCertificates =
+    [
+        Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".postgresql", "root.crt"),
+        "/etc/ssl/certs/ca-certificates.crt",
+    ];
+
     /// <summary>Writes schemas, as a snapshot shows them, into a new folder.</summary>
     /// <exception cref="SetupException">Carries the program's last lines.</exception>
     public Task DumpAsync(
         string database, IEnumerable<string> schemas, string snapshot, string folder, CancellationToken cancellation) =>
         RunAsync(
             "pg_dump",
+            database,
             [
-                $"--dbname={database}", $"--file={folder}", "--format=directory", $"--jobs={_jobs}", "--compress=1",
+                $"--file={folder}", "--format=directory", $"--jobs={_jobs}", "--compress=1",
                 $"--snapshot={snapshot}", .. schemas.Select(schema => $"--schema={schema}"),
             ],
             cancellation);
@@ -29,15 +36,22 @@ internal sealed class PostgresTools(string administrator)
     /// <summary>Reads into a database what <see cref="DumpAsync"/> wrote; its schemas must not be there.</summary>
     /// <exception cref="SetupException">Carries the program's last lines.</exception>
     public Task RestoreAsync(string database, string folder, CancellationToken cancellation) =>
-        RunAsync(
-            "pg_restore", [$"--dbname={database}", $"--jobs={_jobs}", "--exit-on-error", folder], cancellation);
+        RunAsync("pg_restore", database, [$"--jobs={_jobs}", "--exit-on-error", folder], cancellation);
 
-    private async Task RunAsync(string program, string[] arguments, CancellationToken cancellation)
+    /// <summary>Path of a program that can work with a server of a major version.</summary>
+    /// <exception cref="SetupException">There is none; says what to install.</exception>
+    internal static string Find(string program, int version) =>
+        DebianPackages.PostgresClientFor(program, version) ?? throw new SetupException(
+            $"PostgreSQL {version} needs {program} {version} or later. Install the package postgresql-client-{version};"
+            + " if your distribution lacks it, see https://www.postgresql.org/download/.");
+
+    private async Task RunAsync(string program, string database, string[] arguments, CancellationToken cancellation)
     {
-        await DebianPackages.EnsureAsync([PostgresServer.Name], _ => { }, cancellation);
+        var settings = new NpgsqlConnectionStringBuilder(administrator) { Database = database, Pooling = false };
         var start = new ProcessStartInfo(
-            Path.Combine(DebianPackages.PostgresPrograms()!, program), ["--no-password", .. arguments]);
-        foreach (var (name, value) in Variables(new NpgsqlConnectionStringBuilder(administrator)))
+            Find(program, await ReadVersionAsync(settings, cancellation)),
+            ["--no-password", $"--dbname={database}", .. arguments]);
+        foreach (var (name, value) in Variables(settings))
         {
             start.Environment[name] = value;
         }
@@ -49,7 +63,23 @@ internal sealed class PostgresTools(string administrator)
         }
     }
 
-    private static IEnumerable<KeyValuePair<string, string?>> Variables(NpgsqlConnectionStringBuilder settings) =>
+    private static async Task<int> ReadVersionAsync(
+        NpgsqlConnectionStringBuilder settings, CancellationToken cancellation)
+    {
+        await using var connection = new NpgsqlConnection(settings.ConnectionString);
+        await connection.OpenAsync(cancellation);
+        return connection.PostgreSqlVersion.Major;
+    }
+
+    // Without a certificate of the user's, Npgsql trusts the system's; PostgreSQL's programs must be given those.
+    private static string? RootCertificate(NpgsqlConnectionStringBuilder settings) =>
+        settings.RootCertificate ?? Environment.GetEnvironmentVariable("PGSSLROOTCERT")
+        ?? (settings.SslMode is SslMode.VerifyCA or SslMode.VerifyFull
+            ? Array.Find(_rootCertificates, File.Exists)
+            : null);
+
+    /// <summary>The connection as PostgreSQL's programs read it from their environment.</summary>
+    internal static IEnumerable<KeyValuePair<string, string?>> Variables(NpgsqlConnectionStringBuilder settings) =>
         new Dictionary<string, string?>
         {
             ["PGHOST"] = settings.Host,
@@ -62,7 +92,7 @@ internal sealed class PostgresTools(string administrator)
                 SslMode.VerifyFull => "verify-full",
                 var mode => mode.ToString().ToLowerInvariant(),
             },
-            ["PGSSLROOTCERT"] = settings.RootCertificate,
+            ["PGSSLROOTCERT"] = RootCertificate(settings),
             ["PGSSLCERT"] = settings.SslCertificate,
             ["PGSSLKEY"] = settings.SslKey,
         }.Where(variable => variable.Value is not null);
