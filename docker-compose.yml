@@ -4,8 +4,13 @@
 #   docker-compose down [--volumes]  stops it [and deletes its data]
 # Needs docker-compose 1.29 or `docker compose`. Every port is bound to the loopback address.
 
+# It rotates, which the default does not.
+x-logging: &logging
+  driver: local
+
 x-service: &service
   restart: unless-stopped
+  logging: *logging
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   depends_on:
@@ -37,6 +42,7 @@ services:
   postgres:
     image: postgres:15
     restart: unless-stopped
+    logging: *logging
     shm_size: 256m
     command: >-
       postgres -c shared_buffers=256MB -c max_connections=120 -c max_locks_per_transaction=512
@@ -66,6 +72,7 @@ services:
   redis:
     image: redis:7
     restart: unless-stopped
+    logging: *logging
     command: ["sh", "-c", "exec redis-server --requirepass \"$$REDISCLI_AUTH\" --appendonly yes --auto-aof-rewrite-percentage 200 --rdbcompression no --maxmemory-policy noeviction"]
     environment:
       REDISCLI_AUTH: "${REDIS_PASSWORD:?run deploy/compose/secrets.sh first}"
@@ -80,6 +87,7 @@ services:
   rabbitmq:
     image: rabbitmq:3.13-management
     restart: unless-stopped
+    logging: *logging
     # It keeps its data below its host's name.
     hostname: rabbitmq
     environment:

@@ -68,6 +68,10 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
         }
     }
 
+    /// <summary>Whether the container of a server runs.</summary>
+    public async Task<bool> HasAsync(string server, CancellationToken cancellation) =>
+        await AnswersAsync(cancellation) && await RunsAsync(NameOf(server), cancellation);
+
     private IEnumerable<ServerContainer> Containers() =>
     [
         ServerContainer.Of(instance, _postgres),
@@ -87,8 +91,8 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
         var port = await instance.Ports.ForAsync(container.Server, cancellation);
         var start = new ProcessStartInfo("docker",
         [
-            // RabbitMQ keeps its data below its host's name.
-            "run", "--detach", "--name", name, "--hostname", container.Server,
+            // RabbitMQ keeps its data below its host's name. The log driver "local" rotates; the default does not.
+            "run", "--detach", "--name", name, "--hostname", container.Server, "--log-driver", "local",
             "--volume", $"{name}:{container.DataPath}", "--publish", $"127.0.0.1:{port}:{container.Port}",
             .. container.Environment.Keys.SelectMany(key => new[] { "--env", key }),
             container.Image, .. container.Arguments,

@@ -12,6 +12,7 @@ internal sealed class InstanceDirectory
     private static readonly string[] _purged =
     [
         "config", "imports", "logs", "secrets", "services", "storage", "state.json", "servers.json", "settings.json",
+        "addresses.json",
     ];
 
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };

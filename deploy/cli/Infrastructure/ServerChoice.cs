@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Net;
 using Npgsql;
 using StackExchange.Redis;
 
@@ -10,6 +8,7 @@ namespace Ecom.Cli.Infrastructure;
 internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses given, bool docker)
 {
     private const string File = "servers.json";
+    private const string AddressFile = "addresses.json";
     private const string Own = "a server of its own";
     private const string Container = "a container (--docker)";
 
@@ -27,16 +26,8 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
     private string Else => docker ? Container : Own;
 
     /// <summary>Addresses of the servers that were given, by name; of several nodes the first one's.</summary>
-    public static IReadOnlyDictionary<string, DnsEndPoint> Given(InstanceDirectory instance) => Load(instance)
-        .Where(server => server.Value.EndsWith(')') && server.Value.Contains(" (ECOM_", StringComparison.Ordinal))
-        .ToDictionary(
-            server => server.Key,
-            server =>
-            {
-                var address = server.Value.Split(' ', ',', '/')[0];
-                var end = address.LastIndexOf(':');
-                return new DnsEndPoint(address[..end], int.Parse(address[(end + 1)..], CultureInfo.InvariantCulture));
-            });
+    public static IReadOnlyDictionary<string, ServerAddress> Given(InstanceDirectory instance) =>
+        instance.Load<SortedDictionary<string, ServerAddress>>(AddressFile) ?? [];
 
     /// <summary>What a server runs as that keeps its log by itself; null if its log is the instance's.</summary>
     public static string? Elsewhere(InstanceDirectory instance, string server) =>
@@ -64,7 +55,11 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
     }
 
     /// <summary>Remembers the servers, once the instance has its database on them.</summary>
-    public void Remember() => instance.Save(File, Wanted);
+    public void Remember()
+    {
+        instance.Save(File, Wanted);
+        instance.Save(AddressFile, ServerAddress.Of(given));
+    }
 
     private static SortedDictionary<string, string> Load(InstanceDirectory instance) =>
         instance.Load<SortedDictionary<string, string>>(File) ?? [];

@@ -1,5 +1,4 @@
 using System.Collections;
-using System.Net;
 using System.Net.Sockets;
 using Ecom.Cli.Infrastructure;
 
@@ -41,7 +40,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             ? Task.CompletedTask
             : SourceStamp.BuildServicesAsync(instance, report, cancellation);
         var addresses = await StartAsync(options, report, cancellation);
-        if (OwnRedis() is { } redis && !await redis.TryOpenAsync())
+        if (await FindOwnRedisAsync(options.Docker, cancellation) is { } redis && !await redis.TryOpenAsync())
         {
             report("redis cannot write: its data is rebuilt");
         }
@@ -127,7 +126,8 @@ internal sealed class EcomSystem(InstanceDirectory instance)
                 report($"{name} stopped");
             }
         }));
-        if (OwnRedis() is { } redis && !await redis.TryCloseAsync())
+        if (await FindOwnRedisAsync(ServerChoice.HadContainers(instance), cancellation) is { } redis
+            && !await redis.TryCloseAsync())
         {
             report("redis cannot write: its data is rebuilt at the next start");
         }
@@ -198,7 +198,9 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         return [.. services, .. servers];
     }
 
-    private ServerChoice Choose(UpOptions options)
+    /// <summary>Takes the servers that the options and the environment ask for; starts nothing.</summary>
+    /// <exception cref="SetupException">Others are asked for than the system ran on.</exception>
+    public ServerChoice Choose(UpOptions options)
     {
         _given = options.OwnServers
             ? new GivenAddresses()
@@ -222,20 +224,21 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             .ToDictionary(variable => (string)variable.Key, variable => (string?)variable.Value ?? "");
 
     // Null while it does not run.
-    private OrderlyRedis? OwnRedis() => instance.Processes.Find(RedisServer.Name) is null
-        ? null
-        : new OrderlyRedis(new RedisServer(instance, durable: true).Configuration);
+    private async Task<OrderlyRedis?> FindOwnRedisAsync(bool docker, CancellationToken cancellation) =>
+        instance.Processes.Find(RedisServer.Name) is not null
+        || (docker && await _containers.HasAsync(RedisServer.Name, cancellation))
+            ? new OrderlyRedis(new RedisServer(instance, durable: true).Configuration)
+            : null;
 
     private static async Task<ProcessStatus> DescribeAsync(
-        string name, DnsEndPoint address, CancellationToken cancellation)
+        string name, ServerAddress address, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(_patience);
         var listens = true;
         try
         {
-            using var client = new TcpClient();
-            await client.ConnectAsync(address.Host, address.Port, limit.Token);
+            await address.ConnectAsync(limit.Token);
         }
         catch (Exception none) when (none is SocketException || limit.IsCancellationRequested)
         {

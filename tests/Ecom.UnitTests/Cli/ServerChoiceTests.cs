@@ -61,6 +61,20 @@ public sealed class ServerChoiceTests : IDisposable
         Assert.Null(ServerChoice.Elsewhere(instance, "rabbitmq"));
     }
 
+    [Theory]
+    [InlineData("Host=a,b", "cache", "amqp://u:p@broker/v", "a:5432 broker:5672 cache:6379")]
+    [InlineData("Host=a:7,b:8", "cache,ssl=true", "amqps://u:p@broker/v", "a:7 broker:5671 cache:6380")]
+    [InlineData("Host=/run/postgresql", "[::1]:9", "amqp://u:p@broker:8/v", "/run/postgresql:5432 broker:8 ::1:9")]
+    public void Addresses_are_known_however_they_are_written(string postgres, string redis, string broker, string all)
+    {
+        var instance = new InstanceDirectory(_folder);
+        var given = new GivenAddresses { Postgres = postgres, Redis = redis, RabbitMq = new Uri(broker) };
+
+        new ServerChoice(instance, given, docker: false).Remember();
+
+        Assert.Equal(all, string.Join(' ', ServerChoice.Given(instance).Values.Select(at => $"{at.Host}:{at.Port}")));
+    }
+
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     private ServerChoice Choose(string? postgres, string? redis, bool docker = false) =>

@@ -1,0 +1,55 @@
+using System.Net;
+using System.Net.Sockets;
+using Npgsql;
+using RabbitMQ.Client;
+using StackExchange.Redis;
+
+namespace Ecom.Cli.Infrastructure;
+
+/// <summary>Where a server of the user's listens; of several nodes the first.</summary>
+/// <param name="Host">A name, an IP address, or the folder of PostgreSQL's socket.</param>
+/// <param name="Port">As given, else the usual one.</param>
+internal sealed record ServerAddress(string Host, int Port)
+{
+    /// <summary>The addresses of those servers that are given, by name.</summary>
+    public static SortedDictionary<string, ServerAddress> Of(GivenAddresses given)
+    {
+        var all = new SortedDictionary<string, ServerAddress>(StringComparer.Ordinal);
+        if (given.Postgres is not null && new NpgsqlConnectionStringBuilder(given.Postgres) is { Host: { } } postgres)
+        {
+            all[PostgresServer.Name] = Read(postgres.Host.Split(',')[0].Trim(), postgres.Port);
+        }
+
+        if (given.Redis is not null && ConfigurationOptions.Parse(given.Redis) is { EndPoints: [_, ..] } redis)
+        {
+            redis.SetDefaultPorts();
+            all[RedisServer.Name] = Read(EndPointCollection.ToString(redis.EndPoints[0]), 0);
+        }
+
+        if (given.RabbitMq is not null)
+        {
+            var broker = new ConnectionFactory { Uri = given.RabbitMq }.Endpoint;
+            all[RabbitMqServer.Name] = new ServerAddress(broker.HostName, broker.Port);
+        }
+
+        return all;
+    }
+
+    /// <summary>Opens a connection and closes it.</summary>
+    /// <exception cref="SocketException">Nothing listens there.</exception>
+    public async Task ConnectAsync(CancellationToken cancellation)
+    {
+        var isFolder = Host.StartsWith('/');
+        using var socket = isFolder
+            ? new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified)
+            : new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync(
+            isFolder ? new UnixDomainSocketEndPoint($"{Host}/.s.PGSQL.{Port}") : new DnsEndPoint(Host, Port),
+            cancellation);
+    }
+
+    private static ServerAddress Read(string text, int usualPort) =>
+        !text.StartsWith('/') && Uri.TryCreate($"tcp://{text}", UriKind.Absolute, out var address)
+            ? new ServerAddress(address.IdnHost, address.Port > 0 ? address.Port : usualPort)
+            : new ServerAddress(text, usualPort);
+}
