@@ -1,6 +1,7 @@
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using RabbitMQ.Client;
+using RabbitMQ.Client.Exceptions;
 using StackExchange.Redis;
 
 namespace Ecom.Cli.Backup;
@@ -13,6 +14,26 @@ internal static class Leftovers
 {
     private const int KeysAtOnce = 1_000;
     private static readonly string[] _delays = ["10s", "1m", "10m", "1h"];
+
+    /// <summary>Makes sure that both servers can be used, before anything is changed.</summary>
+    /// <exception cref="SetupException">One does not answer, or refuses the password.</exception>
+    public static async Task CheckAsync(InfrastructureAddresses servers, CancellationToken cancellation)
+    {
+        try
+        {
+            await using var redis = await ConnectionMultiplexer.ConnectAsync(servers.Redis);
+            await redis.GetDatabase().PingAsync();
+            await using var broker =
+                await new ConnectionFactory { Uri = servers.RabbitMq }.CreateConnectionAsync(cancellation);
+        }
+        catch (Exception failure) when (failure is RedisException or TimeoutException or BrokerUnreachableException)
+        {
+            var (server, variable) =
+                failure is BrokerUnreachableException ? ("RabbitMQ", "ECOM_RABBITMQ") : ("Redis", "ECOM_REDIS");
+            throw new SetupException(
+                $"{server} does not answer, or refuses the password: check {variable}. No data was changed.", failure);
+        }
+    }
 
     /// <summary>No service may run.</summary>
     public static async Task DeleteAsync(InfrastructureAddresses servers, CancellationToken cancellation)

@@ -47,6 +47,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
             report("preparing tables and messages");
             await RunAsync(restored, "analyze", cancellation);
             await ForgetServersAsync(restored, cancellation);
+            await PassReadersAsync(restored, cancellation);
             return await new UnderWay(restored, backup.TakenAt).SendAgainAsync(cancellation);
         }
         catch
@@ -105,6 +106,23 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
             await RunAsync(
                 connection, $"update {schema}.generations set lost_at = now() where state = 'active'", cancellation);
         }
+    }
+
+    // Readers of the log went on after the backup. As in ingestion's LogContinuation, new entries are numbered from the
+    // microseconds since 1970, which is beyond every cursor.
+    private static Task PassReadersAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        const string Sql = """
+            do $do$ begin
+                execute format(
+                    'create or replace function ingestion.log_transaction(id xid8) returns xid8 language sql immutable '
+                        || 'as %L',
+                    format('select (id::text::bigint + %s)::text::xid8',
+                        (extract(epoch from now()) * 1e6)::bigint - pg_current_xact_id()::text::bigint));
+            end $do$
+            """;
+
+        return RunAsync(connection, Sql, cancellation);
     }
 
     private async Task DropAsync(string database, CancellationToken cancellation)

@@ -20,6 +20,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
     {
         var backup = await BackupManifest.ReadAsync(folder, report, cancellation);
         var secrets = await FindSecretsAsync(folder, backup, options, cancellation);
+        _system.Choose(options.Up);
         if (ServiceDefinition.All.Any(service => instance.Processes.Find(service.Name) is not null))
         {
             if (!options.Replace)
@@ -51,6 +52,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         Action<string> report,
         CancellationToken cancellation)
     {
+        await Leftovers.CheckAsync(servers, cancellation);
         var database = new RestoredDatabase(servers.Postgres, _system.Owners);
         var events = await database.CountEventsAsync(cancellation);
         if (events is not null && !options.Replace)
@@ -68,9 +70,9 @@ internal sealed class SystemRestore(InstanceDirectory instance)
 
         // Up to here nothing of the instance has changed; from here on it takes a moment.
         await database.TakeOverAsync(cancellation);
-        await Leftovers.DeleteAsync(servers, cancellation);
-        InstanceFiles.Restore(Path.Combine(folder, BackupManifest.Files), instance);
         secrets?.Restore(instance);
+        InstanceFiles.Restore(Path.Combine(folder, BackupManifest.Files), instance);
+        await Leftovers.DeleteAsync(servers, cancellation);
     }
 
     // Null: the instance has the right key already, or the user does without.

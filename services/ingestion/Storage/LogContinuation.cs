@@ -8,7 +8,8 @@ namespace Ecom.Ingestion.Storage;
 /// </summary>
 /// <remarks>
 /// Entries are in the order of their transactions, and another installation counts these from the start again. Its
-/// count is corrected by the function <c>log_transaction</c>. Runs before the service writes.
+/// count is corrected by the function <c>log_transaction</c>. Runs before the service writes. Readers may have
+/// gone beyond what the log holds, so the count goes on at the microseconds since 1970: no server counts faster.
 /// </remarks>
 internal sealed partial class LogContinuation(NpgsqlDataSource database, ILogger<LogContinuation> logger)
     : IHostedService
@@ -25,7 +26,8 @@ internal sealed partial class LogContinuation(NpgsqlDataSource database, ILogger
                 missing bigint;
             begin
                 lock table only events in share row exclusive mode;
-                select transaction_id::text::bigint - pg_snapshot_xmin(pg_current_snapshot())::text::bigint + 1
+                select greatest(transaction_id::text::bigint + 1, (extract(epoch from now()) * 1e6)::bigint)
+                    - pg_snapshot_xmin(pg_current_snapshot())::text::bigint
                 into missing
                 from events where {Ahead} order by transaction_id desc limit 1;
                 if found then

@@ -54,6 +54,11 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var refused = await Assert.ThrowsAsync<SetupException>(
             () => new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Tell, default));
         Assert.Contains("--replace", refused.Message, StringComparison.Ordinal);
+        await WrongServersLeaveTheShopRunningAsync();
+
+        // So does a reader that had gone on after the backup.
+        var ahead = await client.GetAsync("ingestion", "/v1/log?after=5000000000-7", default);
+        Assert.Contains("o-later-0", ahead!.ToJsonString(), StringComparison.Ordinal);
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -154,6 +159,20 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         {
             type = "track", @event = name, messageId = $"{name}-{id}", userId = customer, properties,
         };
+    }
+
+    private async Task WrongServersLeaveTheShopRunningAsync()
+    {
+        var elsewhere = new RestoreOptions { Replace = true, Up = _built with { Docker = true } };
+        var refused = await Assert.ThrowsAsync<SetupException>(
+            () => new SystemRestore(_fresh).RunAsync(Backup, elsewhere, Tell, default));
+        Assert.Contains("other servers", refused.Message, StringComparison.Ordinal);
+        Assert.NotNull(_fresh.Processes.Find("ingestion"));
+
+        var servers = await new EcomSystem(_fresh).StartServersAsync(_built, Tell, default);
+        var wrong = servers with { RabbitMq = new UriBuilder(servers.RabbitMq) { Password = "wrong" }.Uri };
+        refused = await Assert.ThrowsAsync<SetupException>(() => Leftovers.CheckAsync(wrong, default));
+        Assert.Contains("ECOM_RABBITMQ", refused.Message, StringComparison.Ordinal);
     }
 
     private async Task DamagedBackupsAreRefusedAsync()

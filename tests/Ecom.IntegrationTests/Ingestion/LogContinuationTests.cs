@@ -38,6 +38,9 @@ public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFix
         var (products, end) = await ReadAsync(again, cursor);
         Assert.Equal(["new-1", "new-2"], products);
         Assert.Empty((await ReadAsync(again, end)).Products);
+
+        // A reader had gone on after the dump was taken.
+        Assert.Equal(["new-1", "new-2"], (await ReadAsync(again, "5000000000-7")).Products);
     }
 
     private static async Task SendAsync(ServiceHost service, params string[] products)
