@@ -50,8 +50,14 @@ internal sealed class Wholeness(SystemClient client, string customer, TimeProvid
         return ready.All(one => one)
             && !IsDegraded(await ReadFeaturesAsync(client, customer, cancellation))
             && !IsDegraded(await AssessAsync(client, $"{Probes.Prefix}{Guid.CreateVersion7()}", cancellation))
-            && !IsDegraded(await client.TryGetAsync("profiling", $"/v1/customers/{customer}/profile", cancellation));
+            && !IsDegraded(await client.TryGetAsync("profiling", $"/v1/customers/{customer}/profile", cancellation))
+            && HasLists(await client.TryGetAsync(
+                "recommendation", $"/v1/recommendations?customerId={customer}&preview=true", cancellation));
     }
+
+    // A shop without a model has lost nothing.
+    private static bool HasLists(JsonNode? answer) =>
+        !IsDegraded(answer) || answer?["degradedBecause"]?.GetValue<string>() == "no_model";
 
     // No answer is none that is whole.
     private static bool IsDegraded(JsonNode? answer) =>
