@@ -49,7 +49,7 @@ internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased)
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await erased.RememberAsync(connection, [customerId, .. browsers], cancellation);
-        await ErasureLock.AwaitWritersAsync(connection, cancellation);
+        await ErasureLock.TakeAsync(connection, cancellation);
         string[] owners =
         [
             new Owner(customerId, IsBrowser: false).Key,

@@ -12,7 +12,7 @@ namespace Ecom.Recommendation.Consumers;
 /// <summary>Remembers what visitors looked at and carry, and the products' popularity.</summary>
 [Gathered]
 internal sealed class InteractionsRecordedConsumer(
-    VisitorStore visitors, OutcomeStore outcomes, Reactions reactions, ImportedVisitors imported)
+    VisitorStore visitors, BrowserLinks links, OutcomeStore outcomes, Reactions reactions, ImportedVisitors imported)
     : IConsumer<InteractionsRecorded>
 {
     // Of a longer cart the rest is not known.
@@ -38,6 +38,8 @@ internal sealed class InteractionsRecordedConsumer(
         var live = interactions.Where(item => !item.Backfill).SelectMany(ToTouches).ToArray();
         var carried = live.Where(touch => touch.IsOfCart).Select(touch => touch.Visitor)
             .Concat(interactions.Where(item => !item.Backfill && ShowsWholeCart(item)).Select(VisitorOf))
+            .Concat(await links.HandOverAsync(
+                live.Select(touch => (touch.Visitor, touch.At)), context.CancellationToken))
             .ToHashSet();
         if (carried.Count > 0)
         {

@@ -11,7 +11,7 @@ namespace Ecom.Recommendation.Consumers;
 /// <summary>Remembers what was bought, so that it is not recommended again and tells what goes together.</summary>
 [Gathered(InBundles = true)]
 internal sealed class OrderPlacedConsumer(
-    VisitorStore visitors, OutcomeStore outcomes, Reactions reactions, ImportedVisitors imported)
+    VisitorStore visitors, BrowserLinks links, OutcomeStore outcomes, Reactions reactions, ImportedVisitors imported)
     : IConsumer<OrderPlaced>
 {
     public async Task Consume(ConsumeContext<OrderPlaced> context)
@@ -49,7 +49,11 @@ internal sealed class OrderPlacedConsumer(
         {
             await (order.Backfill
                 ? imported.AddAsync([visitor])
-                : reactions.ApplyAsync([visitor], context.CancellationToken));
+                : ReactAsync(visitor, order.PlacedAt, context.CancellationToken));
         }
     }
+
+    private async Task ReactAsync(string visitor, DateTimeOffset at, CancellationToken cancellation) =>
+        await reactions.ApplyAsync(
+            [visitor, .. await links.HandOverAsync([(visitor, at)], cancellation)], cancellation);
 }

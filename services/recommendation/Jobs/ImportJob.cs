@@ -27,7 +27,8 @@ internal sealed class ImportJob(
         await imported.TakeAsync(options.Value.ImportPause, _longestWait);
         while (await imported.ReadTakenAsync(BatchSize) is { Count: > 0 } visitors)
         {
-            var customers = await links.HandOverAsync(visitors, cancellation);
+            var customers = await links.HandOverAsync(
+                visitors.Select(visitor => (visitor, DateTimeOffset.MinValue)), cancellation);
             await reactions.MakeAsync([.. visitors.Union(customers)], cancellation);
             await imported.RemoveTakenAsync(visitors);
         }

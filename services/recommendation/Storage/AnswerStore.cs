@@ -1,6 +1,7 @@
 using Ecom.Contracts.Recommendations;
 using Ecom.Recommendation.Outcomes;
 using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Privacy;
 using Ecom.ServiceDefaults.Storage;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -29,6 +30,7 @@ internal sealed class AnswerStore(
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
         OutboxMessage[] messages =
         [
             .. MessagesOf(answers).Select(message => new OutboxMessage(Guid.CreateVersion7(), message)),

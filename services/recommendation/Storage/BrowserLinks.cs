@@ -75,22 +75,37 @@ internal sealed class BrowserLinks
         InboxEntry entry, string customerId, string anonymousId, DateTimeOffset at, CancellationToken cancellation) =>
         _groups.WriteAsync(new BrowserLink(entry, customerId, anonymousId, at), cancellation);
 
-    /// <summary>Hands over what came for browsers after their sign-ins, which overtake views in an import.</summary>
-    /// <param name="visitors">Browsers; customers among them are passed over.</param>
+    /// <summary>Hands over what browsers did before a sign-in that overtook it.</summary>
+    /// <param name="seen">Browsers with the time of what came; customers among them are passed over.</param>
     /// <param name="cancellation">Ends the work.</param>
     /// <returns>The customers whom the browsers belong to, as visitors.</returns>
     public async Task<IReadOnlyList<string>> HandOverAsync(
-        IReadOnlyCollection<string> visitors, CancellationToken cancellation)
+        IEnumerable<(string Visitor, DateTimeOffset At)> seen, CancellationToken cancellation)
     {
         // One statement can change a customer's rows only once, so their browsers take turns.
         const string Sql = """
             select anonymous_id, customer_id, row_number() over (partition by customer_id) as turn
-            from identities where anonymous_id = any(@Browsers)
+            from identities
+            where anonymous_id = any(@Browsers)
+                and identified_at >= date_trunc('milliseconds', (@Times)[array_position(@Browsers, anonymous_id)])
             """;
+
+        var first = seen.Where(one => !Visitor.IsCustomer(one.Visitor))
+            .OrderBy(one => one.At).DistinctBy(one => one.Visitor).ToArray();
+        if (first.Length == 0)
+        {
+            return [];
+        }
 
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         var links = await connection.QueryAsync<(string Browser, string Customer, long Turn)>(
-            Sql, new { Visitor.IdsOf(visitors).Browsers }, cancellation);
+            Sql,
+            new
+            {
+                Visitor.IdsOf([.. first.Select(one => one.Visitor)]).Browsers,
+                Times = first.Select(one => one.At.ToUniversalTime()).ToArray(),
+            },
+            cancellation);
         foreach (var turn in links.GroupBy(link => link.Turn))
         {
             await HandOverAsync(
@@ -106,6 +121,7 @@ internal sealed class BrowserLinks
     {
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
         var added = await InboxEntry.RecordAsync(connection, group.Select(link => link.Entry), cancellation);
         var gone = await _erased.FindAsync(connection, group.Select(link => link.Customer), cancellation);
         var links = group

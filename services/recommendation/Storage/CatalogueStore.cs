@@ -20,7 +20,10 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             product_id, version, name, brand, category, price, currency, stock, active,
             available_from, available_until, attributes, told_at, left_over)
         values (@ProductId, @Version, @Name, @Brand, @Category, @Price, @Currency, @Stock, @Active,
-            @AvailableFrom, @AvailableUntil, @Attributes, coalesce(@StockToldAt, @ChangedAt), @Stock)
+            @AvailableFrom, @AvailableUntil, @Attributes, coalesce(@StockToldAt, @ChangedAt),
+            @Stock - (
+                select coalesce(sum(units), 0)::int from sold_units
+                where product_id = @ProductId and placed_at > coalesce(@StockToldAt, @ChangedAt)))
         on conflict (product_id) do update
         set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
             price = excluded.price, currency = excluded.currency, stock = excluded.stock, active = excluded.active,

@@ -43,6 +43,8 @@ internal sealed class OutcomeStore(
         }
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
         var gone = await erased.FindAsync(connection, young.SelectMany(VisitorsOf), cancellation);
         var kept = young.Where(one => !VisitorsOf(one).Any(gone.Contains)).ToArray();
         await connection.ExecuteAsync(
@@ -60,6 +62,7 @@ internal sealed class OutcomeStore(
                 Times = kept.Select(one => one.OccurredAt.ToUniversalTime()).ToArray(),
             },
             cancellation);
+        await transaction.CommitAsync(cancellation);
     }
 
     /// <summary>Takes back what an order was worth, once it is noted as cancelled.</summary>

@@ -15,16 +15,17 @@ internal sealed record SoldUnits(string ProductId, string OrderId, int Units, Da
     public static Task AddAsync(
         NpgsqlConnection connection, IReadOnlyCollection<SoldUnits> sold, CancellationToken cancellation)
     {
-        // Locked first, so that of two orders for the last units the second sees the first. What is sold out already
-        // can be no more so.
+        // Locked first, so that of two orders for the last units the second sees the first. A sale of what is sold out
+        // or unknown is noted too: it may have overtaken the stock that it was taken from.
         const string Sql = """
-            select from products where product_id = any(@Products) and left_over > 0 order by product_id for update;
+            select from products where product_id = any(@Products) and left_over is not null
+            order by product_id for update;
             with noted as (
                 insert into sold_units (order_id, product_id, units, placed_at)
                 select order_id, product_id, units, placed_at
                 from unnest(@Orders, @Products, @Units, @Times) as sold (order_id, product_id, units, placed_at)
-                join products using (product_id)
-                where left_over > 0 and placed_at > told_at
+                left join products using (product_id)
+                where (products.product_id is null or (left_over is not null and placed_at > told_at))
                   and not exists (select from bought_orders b where b.order_id = sold.order_id and cancelled)
                 on conflict do nothing
                 returning product_id, units
@@ -33,7 +34,7 @@ internal sealed record SoldUnits(string ProductId, string OrderId, int Units, Da
             )
             update products
             set left_over = left_over - units,
-                updated_at = case when left_over <= units then clock_timestamp() else updated_at end
+                updated_at = case when left_over between 1 and units then clock_timestamp() else updated_at end
             from taken
             where products.product_id = taken.product_id
             """;

@@ -48,9 +48,12 @@ internal sealed class VisitorStore
             """;
 
         await using var connection = await _database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
         if ((await _erased.FindAsync(connection, [visitor], cancellation)).Count == 0)
         {
             await connection.ExecuteAsync(Sql, new { visitor, productId, hidden, at }, cancellation);
+            await transaction.CommitAsync(cancellation);
         }
     }
 
@@ -99,6 +102,7 @@ internal sealed class VisitorStore
 
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.TakeAsync(connection, cancellation);
         await message.TryRecordAsync(connection, cancellation);
         var linked = await connection.QueryAsync<string>(Browsers, new { customerId }, cancellation);
         string[] visitors =
@@ -115,6 +119,7 @@ internal sealed class VisitorStore
     {
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
         var added = await InboxEntry.RecordAsync(connection, group.Select(message => message.Message), cancellation);
         var messages = group
             .Where(message => added.Contains(message.Message))

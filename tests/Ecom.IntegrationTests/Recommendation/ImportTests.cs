@@ -25,6 +25,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
         await host.PromoteAsync(_baskets);
         await TellAsync(host, "live", isImported: false);
         await TellAsync(host, "imported", isImported: true);
+        await host.ConsumedAsync();
 
         await Eventually.ReadAsync(() => KnownAsync(host, "c:imported"), known => IsMadeWith("d", known));
         await Eventually.ReadAsync(() => KnownAsync(host, "a:imported-guest"), known => IsMadeWith("c", known));

@@ -146,7 +146,8 @@ public sealed class RecommendationPlanTests(Backends backends)
         await AssertCheapAsync<OrderStore>(store => store.CancelAsync(Entry(), "new", default));
         await AssertCheapAsync<BrowserLinks>(
             store => store.AddAsync(Entry(), "c1", "b2", DateTimeOffset.UtcNow, default));
-        await AssertCheapAsync<BrowserLinks>(store => store.HandOverAsync(["a:b2", "c:c1"], default));
+        await AssertCheapAsync<BrowserLinks>(
+            store => store.HandOverAsync([("a:b2", DateTimeOffset.MinValue), ("c:c1", default)], default));
         await AssertCheapAsync<SegmentStore>(store => store.AssignAsync(
             Entry(), new Dictionary<string, string?> { ["c1"] = "New" }, now, default));
         await AssertCheapAsync<OutcomeStore>(store => store.RecordAsync(
