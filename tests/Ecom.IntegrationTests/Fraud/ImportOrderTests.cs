@@ -1,5 +1,5 @@
 using System.Net.Http.Json;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Contracts.Payments;
 using Ecom.Features.Payments;
@@ -135,11 +135,16 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
     private async Task WaitUntilAsync(int waiting)
     {
         using var ops = fixture.First.CreateClient(Scopes.Ops);
-        await Eventually.ReadAsync(
-            async () => (await ops.GetFromJsonAsync<JsonElement>("/health/ready")).GetProperty("checks")
-                .EnumerateArray().Single(check => check.GetProperty("name").GetString() == "queues")
-                .GetProperty("data").GetProperty("fraud-imports").GetProperty("messages").GetInt32(),
-            count => count == waiting);
+        await Eventually.ReadAsync(CountAsync, count => count == waiting);
+
+        // Null while a server is too slow for its check.
+        async Task<int?> CountAsync()
+        {
+            using var health = await ops.GetAsync(new Uri("/health/ready", UriKind.Relative));
+            var queues = (await health.Content.ReadFromJsonAsync<JsonNode>())!["checks"]!.AsArray()
+                .Single(check => (string?)check!["name"] == "queues");
+            return (int?)queues!["data"]?["fraud-imports"]?["messages"];
+        }
     }
 
     private Task<Decision?> FindAsync(string paymentId) =>

@@ -108,7 +108,7 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
         var left = await connection.ExecuteScalarAsync<TimeSpan>(
             "select expires_at - clock_timestamp() from leases for update", null, default);
 
-        await Task.Delay(left - (_short / 12));
+        await Task.Delay(TimeSpan.FromTicks(Math.Max(0, (left - (_short / 12)).Ticks)));
 
         Assert.False(lease!.IsHeld);
         await Eventually.BeTrueAsync(() => Task.FromResult(lease.Lost.IsCancellationRequested));
