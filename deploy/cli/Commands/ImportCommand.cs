@@ -150,9 +150,15 @@ internal static class ImportCommand
 
     private static void WriteFiles(ParseResult parsed, History history, ImportReport report)
     {
-        foreach (var written in RejectedFile.WriteAll(history, StateFolder, parsed.GetValue(_rejected)))
+        var files = RejectedFile.WriteAll(history, StateFolder, parsed.GetValue(_rejected), report.DryRun);
+        foreach (var written in files)
         {
             Terminal.Write($"  rejected lines, with reasons: {written}");
+        }
+
+        if (files.Count > 0 && !report.DryRun)
+        {
+            Terminal.Write("  correct and import them with the same options, and any customers' or products' files");
         }
 
         if (parsed.GetValue(_json) is { } json)

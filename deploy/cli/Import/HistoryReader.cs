@@ -36,7 +36,7 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
             foreach (var record in table.Read((line, reason) => _rejected.Add(table.Number, line, reason)))
             {
                 _records.Add(record);
-                foreach (var column in ids)
+                foreach (var column in record.IsRejected ? [] : ids)
                 {
                     column.See(record.Stated(column.Target));
                 }
@@ -102,7 +102,7 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
 
     /// <summary>The last time that a record states.</summary>
     public DateTimeOffset? FindLast() =>
-        _records!.Sorted().Select(record => record.Time(Targets.Time, new Faults())).Max();
+        _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new Faults()));
 
     /// <summary>Makes events of the records.</summary>
     /// <param name="shift">Added to every time.</param>

@@ -86,7 +86,7 @@ internal sealed record ImportReport
     /// <summary>Events other than orders, by name.</summary>
     public IReadOnlyDictionary<string, int> Events { get; init; } = new Dictionary<string, int>();
 
-    /// <summary>Orders that came with other lines before; not taken.</summary>
+    /// <summary>Orders and refunds that came with another content before; not taken.</summary>
     public int ChangedSince => Tally.ChangedEvents;
 
     public double EventsPerSecond => Seconds > 0 ? Math.Round(Tally.Events / Seconds) : 0;

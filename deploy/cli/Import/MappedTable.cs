@@ -10,7 +10,6 @@ internal sealed class MappedTable
 {
     public const string Nameless = "without a name";
     private const int MostPooled = 200_000;
-    private const int FewestColumns = 4;
 
     // Said of an order, not of a line.
     private static readonly string[] _ofOrders = [Targets.Time, Targets.Customer, Targets.Email];
@@ -149,11 +148,13 @@ internal sealed class MappedTable
     public IEnumerable<Record> Read(Action<int, string> reject)
     {
         using var rows = OpenRows();
+        var shape = new RowShape(_header, _added.Length, Mapping.Holds);
         var last = 0;
         var isBehindBlank = false;
         while (rows.Read())
         {
-            if (rows.Fault is null && (rows.IsBlank || (isBehindBlank && IsNote(rows)) || RepeatsHeader(rows)))
+            if (rows.Fault is null && (rows.IsBlank || shape.RepeatsHeader(rows)
+                || (isBehindBlank && shape.IsNote(rows))))
             {
                 isBehindBlank = true;
                 continue;
@@ -161,9 +162,13 @@ internal sealed class MappedTable
 
             Rows += rows.Line == last ? 0 : 1;
             last = rows.Line;
-            if (FaultOf(rows) is { } fault)
+            if (shape.FaultOf(rows) is { } fault)
             {
-                reject(rows.Line, fault);
+                if (Reject(rows, fault, reject) is { } rejected)
+                {
+                    yield return rejected;
+                }
+
                 continue;
             }
 
@@ -209,29 +214,6 @@ internal sealed class MappedTable
                 $"{Table.Name} has no column {string.Join(" or ", packed.In.Names)}, in which the lines should be.");
     }
 
-    private string? FaultOf(TableReader rows)
-    {
-        if (rows.Fault is not null || rows.Count == _header.Length + _added.Length)
-        {
-            return rows.Fault;
-        }
-
-        if (rows.Count < _header.Length)
-        {
-            return $"{rows.Count} fields where the header has {_header.Length}; is the file complete?";
-        }
-
-        for (var column = _header.Length + _added.Length; column < rows.Count; column++)
-        {
-            if (!rows[column].IsEmpty)
-            {
-                return $"{rows.Count} fields where the header has {_header.Length}";
-            }
-        }
-
-        return null;
-    }
-
     private Record? ReadRow(TableReader rows, Action<int, string> reject)
     {
         var values = new string?[_fields.Length];
@@ -248,8 +230,7 @@ internal sealed class MappedTable
 
             if (Table.HasBrokenLetters && value.Contains('\ufffd'))
             {
-                reject(rows.Line, $"{field.Target} '{value}' has letters of another encoding than the rest");
-                return null;
+                return Reject(rows, $"{field.Target} '{value}' has letters of another encoding than the rest", reject);
             }
 
             if (field.IsNumber)
@@ -263,8 +244,7 @@ internal sealed class MappedTable
             }
             else if (field.IsId && SpreadsheetId.Repair(ref value) is { } fault)
             {
-                reject(rows.Line, fault);
-                return null;
+                return Reject(rows, fault, reject);
             }
 
             values[at] = Pooled(value);
@@ -273,6 +253,28 @@ internal sealed class MappedTable
         ref var currency = ref values[_places[Targets.Currency]];
         currency = See(currency ?? unit ?? _headerCurrency);
         return Place(rows.Line, values);
+    }
+
+    // Sent without this row, its order could never be completed. Null if the row is of no order that can be named.
+    private Record? Reject(TableReader rows, string fault, Action<int, string> reject)
+    {
+        reject(rows.Line, fault);
+        var values = rows.Fault is null ? Array.ConvertAll(_fields, Stated) : null;
+        var order = values is null ? null
+            : Mapping.Holds == RecordKind.Orders ? OrderOf(values)
+            : ValueOf(Targets.Event, values).Meant is "order" or "refund" ? ValueOf(Targets.Order, values).Meant
+            : null;
+        return order is null ? null : new Record(this, rows.Line, RecordKind.Orders, order, values!)
+        {
+            IsRejected = true,
+        };
+
+        string? Stated(MappedField field)
+        {
+            var value = field.Plain(field.Read(rows));
+            _ = field.IsId && !value.IsEmpty ? SpreadsheetId.Repair(ref value) : null;
+            return value.IsEmpty || CellWords.IsNothing(value) ? field.Always : value.ToString();
+        }
     }
 
     private static string? UnitOf(ReadOnlySpan<char> amount)
@@ -347,37 +349,6 @@ internal sealed class MappedTable
             || (Mapping.Holds == RecordKind.Orders && Has(Targets.Time) && Has(Targets.Product)
                 && ValueOf(Targets.Order, values).Stated is null && ValueOf(Targets.Product, values).Stated is null
                 && !_ofOrders.Any(target => ValueOf(target, values).Stated is not null)));
-
-    // Behind the last row some programs tell what the file is: in a few words, or in fewer fields than the others.
-    private bool IsNote(TableReader rows)
-    {
-        if (_header.Length < FewestColumns || Mapping.Holds == RecordKind.Customers)
-        {
-            return false;
-        }
-
-        var filled = 0;
-        for (var column = 0; column < rows.Count; column++)
-        {
-            filled += rows[column].IsEmpty ? 0 : 1;
-        }
-
-        return filled == 1 || rows.Count < _header.Length;
-    }
-
-    // Files that were joined have theirs in the middle.
-    private bool RepeatsHeader(TableReader rows)
-    {
-        for (var column = 0; column < _header.Length; column++)
-        {
-            if (!rows[column].SequenceEqual(_header[column].AsSpan().Trim()))
-            {
-                return false;
-            }
-        }
-
-        return _header.Length > 1;
-    }
 
     // Half a million lines name few products and customers: one text for each.
     private string Pooled(ReadOnlySpan<char> value)

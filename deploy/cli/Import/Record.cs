@@ -16,6 +16,9 @@ internal sealed class Record(MappedTable table, int line, RecordKind kind, strin
 
     public string Key => key;
 
+    /// <summary>Whether the row was rejected; it is only here to hold its order back.</summary>
+    public bool IsRejected { get; init; }
+
     private string?[] Values => values;
 
     /// <summary>What a field says; null if the mapping does not name it or the row has nothing.</summary>
@@ -39,7 +42,7 @@ internal sealed class Record(MappedTable table, int line, RecordKind kind, strin
             }
         }
 
-        return new Record(table, line, kind, plainKey, plain);
+        return new Record(table, line, kind, plainKey, plain) { IsRejected = IsRejected };
     }
 
     /// <summary>Takes rows that say the same for one.</summary>
@@ -62,6 +65,7 @@ internal sealed class Record(MappedTable table, int line, RecordKind kind, strin
         to.Write7BitEncodedInt(line);
         to.Write((byte)kind);
         to.Write(key);
+        to.Write(IsRejected);
         foreach (var value in values)
         {
             to.Write(value is not null);
@@ -76,12 +80,13 @@ internal sealed class Record(MappedTable table, int line, RecordKind kind, strin
     {
         var table = tables[from.Read7BitEncodedInt()];
         var (line, kind, key) = (from.Read7BitEncodedInt(), (RecordKind)from.ReadByte(), from.ReadString());
+        var isRejected = from.ReadBoolean();
         var values = new string?[table.Fields.Count];
         for (var at = 0; at < values.Length; at++)
         {
             values[at] = from.ReadBoolean() ? from.ReadString() : null;
         }
 
-        return new Record(table, line, kind, key, values);
+        return new Record(table, line, kind, key, values) { IsRejected = isRejected };
     }
 }

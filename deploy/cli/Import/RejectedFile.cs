@@ -17,14 +17,19 @@ internal static class RejectedFile
     /// <param name="history">What was read and sent.</param>
     /// <param name="folder">Where they lie, unless somebody says where.</param>
     /// <param name="stated">A file; a folder if there are several tables.</param>
+    /// <param name="isDryRun">Nothing was sent, so what earlier imports left is still needed.</param>
     /// <returns>The files.</returns>
-    public static IReadOnlyList<string> WriteAll(History history, string folder, string? stated)
+    public static IReadOnlyList<string> WriteAll(History history, string folder, string? stated, bool isDryRun = false)
     {
         var written = new List<string>();
+        var names = new HashSet<string>();
         foreach (var table in history.Tables)
         {
             var reasons = history.Rejected.Of(table);
-            var name = $"{NameOf(table.Table.Name)}.rejected.csv";
+
+            // Files of different folders may have the same name.
+            var stem = NameOf(table.Table.Name);
+            var name = $"{(names.Add(stem) ? stem : $"{stem}-{table.Number + 1}")}.rejected.csv";
             var path = stated is null ? Path.Combine(folder, name)
                 : history.Tables.Count > 1 || Directory.Exists(stated) ? Path.Combine(stated, name) : stated;
             if (reasons.Count > 0)
@@ -32,7 +37,7 @@ internal static class RejectedFile
                 Write(path, table, reasons);
                 written.Add(path);
             }
-            else if (stated is null && File.Exists(path))
+            else if (stated is null && !isDryRun && File.Exists(path))
             {
                 File.Delete(path);
             }

@@ -104,6 +104,18 @@ public sealed class ShopImportTests : IDisposable
     }
 
     [Fact]
+    public async Task A_refund_that_has_grown_since_the_last_export_is_reported()
+    {
+        const string Row = """
+            Name,Financial Status,Created at,Lineitem quantity,Lineitem name,Lineitem price,Total,Refunded Amount
+            #1,partially_refunded,2026-03-14 10:00:00 +0000,1,Mug,20.00,20.00,
+            """;
+        await ImportAsync(_files.Write("march.csv", Row + "5.00\n"));
+
+        Assert.Equal(1, (await ImportAsync(_files.Write("april.csv", Row + "8.00\n"))).ChangedSince);
+    }
+
+    [Fact]
     public async Task Dates_move_only_when_asked_and_by_whole_weeks()
     {
         var stayed = await ImportAsync(Orders(1));

@@ -1,0 +1,54 @@
+using Ecom.Cli.Import;
+
+namespace Ecom.UnitTests.Import;
+
+/// <summary>What is rejected can be corrected and imported: nothing of it was sent, and its file is there.</summary>
+public sealed class HeldBackTests : IDisposable
+{
+    private const string Header = "Order ID,Order Date,Email,SKU,Quantity,Unit Price\n";
+    private const string Good = "2,2026-03-15,bob@x.example,TEA,1,7\n";
+
+    private readonly ShopFiles _files = new();
+
+    public void Dispose() => _files.Dispose();
+
+    [Theory]
+    [InlineData("1,2026-03-14,ann@x.example,4.00638E+12,1,5")]
+    [InlineData("1,2026-03-14,ann@x.example,#REF!,1,5")]
+    [InlineData("1,2026-03-14,ann@x.example,PEN, red,1,5")]
+    [InlineData("1,2026-03-14,ann@x.example,PEN")]
+    public void A_row_that_cannot_be_read_holds_back_its_order(string row)
+    {
+        var history = _files.Read($"{Header}1,2026-03-14,ann@x.example,MUG,1,5\n{row}\n{Good}");
+
+        Assert.Equal(["2"], OrdersOf(history));
+        Assert.Equal((1, 1), (history.Rejected.Count, history.Rejected.HeldBack));
+        Assert.Equal("kept back with line 3", history.Rejected.Of(history.Tables[0])[2]);
+    }
+
+    [Fact]
+    public void Further_rows_of_a_rejected_order_do_not_join_the_order_before()
+    {
+        var history = _files.Read($"{Header}{Good}1,2026-03-14,ann@x.example,#REF!,1,5\n,,,MUG,1,5\n");
+
+        Assert.Equal(["2"], OrdersOf(history));
+        Assert.Equal(7m, ShopFiles.Report(history).Revenue);
+    }
+
+    [Fact]
+    public void Neither_a_file_of_the_same_name_nor_a_dry_run_deletes_rejected_rows()
+    {
+        Directory.CreateDirectory(Path.Combine(_files.Folder, "later"));
+        var faulty = _files.Write("orders.csv", $"{Header}1,2026-03-14,ann@x.example,MUG,some,5\n");
+        var clean = _files.Write("later/orders.csv", Header + Good);
+        var folder = Path.Combine(_files.Folder, "rejected");
+
+        var written = Assert.Single(RejectedFile.WriteAll(_files.Read([faulty, clean]), folder, stated: null));
+        Assert.True(File.Exists(written));
+        RejectedFile.WriteAll(_files.Read([clean]), folder, stated: null, isDryRun: true);
+        Assert.True(File.Exists(written));
+    }
+
+    private static IEnumerable<string?> OrdersOf(History history) => ShopFiles.Events(history, "Order Completed")
+        .Select(order => order.GetProperty("properties").GetProperty("order_id").GetString());
+}
