@@ -33,8 +33,8 @@ internal static class StatedSettings
 
     public static Option<string[]> Events { get; } = new("--event")
     {
-        Description = "Custom events that features and fraud rules count, such as \"Newsletter Signed Up\". Feature "
-            + "store and fraud start again for it, which takes seconds.",
+        Description = "Adds a custom event that features and fraud rules count, such as \"Newsletter Signed Up\"; "
+            + "NAME=none removes one. Feature store and fraud start again for it, which takes seconds.",
         AllowMultipleArgumentsPerToken = true,
     };
 
@@ -51,13 +51,16 @@ internal static class StatedSettings
             }
         }
 
-        foreach (var (option, field) in new[] { (Languages, "languages"), (Events, "events") })
+        if (parsed.GetValue(Languages) is { Length: > 0 } languages)
         {
-            if (parsed.GetValue(option) is { Length: > 0 } values)
-            {
-                shop[field] = new JsonArray([.. values.Select(value => (JsonNode)value)]);
-                stated = true;
-            }
+            shop["languages"] = new JsonArray([.. languages.Select(language => (JsonNode)language)]);
+            stated = true;
+        }
+
+        foreach (var name in parsed.GetValue(Events) ?? [])
+        {
+            StateEvent(shop["events"]!.AsArray(), name);
+            stated = true;
         }
 
         foreach (var rate in parsed.GetValue(Rates) ?? [])
@@ -67,6 +70,22 @@ internal static class StatedSettings
         }
 
         return stated;
+    }
+
+    // The others stay: rules may count them.
+    private static void StateEvent(JsonArray events, string stated)
+    {
+        if (stated.Split('=', 2) is [var name, "none"])
+        {
+            if (events.RemoveAll(known => (string?)known == name) == 0)
+            {
+                throw new SetupException($"--event {stated}: this event is not counted. ./ecom shop lists them.");
+            }
+        }
+        else if (events.All(known => (string?)known != stated))
+        {
+            events.Add(stated);
+        }
     }
 
     private static void StateRate(JsonArray rates, string stated)

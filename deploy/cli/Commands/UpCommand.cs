@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Spectre.Console;
 
@@ -40,7 +41,15 @@ internal static class UpCommand
     private static async Task<int> RunAsync(UpOptions options, CancellationToken cancellation)
     {
         var system = EcomSystem.OfCheckout();
+        var isFirst = !File.Exists(ApiKeyFile.HashedPath(new InstanceDirectory(Repository.MainInstance)));
         await Terminal.RunAsync("starting", report => system.UpAsync(options, report, cancellation));
+        if (isFirst)
+        {
+            Terminal.Write(
+                "A new shop has the currency GBP and the time zone UTC by default. Set yours before you send anything: "
+                + "./ecom shop --currency EUR --time-zone Europe/Berlin");
+        }
+
         AnsiConsole.MarkupLine("Everything is ready. [grey]./ecom status · ./ecom logs · ./ecom down[/]");
         return 0;
     }
