@@ -16,7 +16,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
     public const string One = "application/cloudevents+json";
     public const string Many = "application/cloudevents-batch+json";
 
-    private const int MostWords = 6;
+    private const int MostParts = 6;
 
     // What data may say of the sender, besides what happened.
     private static readonly string[] _ofSender = ["userId", "anonymousId", "context", "traits"];
@@ -96,12 +96,11 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
 
     private void WriteNamed(Utf8JsonWriter to, string? type, JsonElement data)
     {
-        var words = type is null
-            ? []
-            : Word().Matches(Version().Replace(type, "")).TakeLast(MostWords).Select(word => word.Value).ToArray();
-        var name = Enumerable.Range(0, words.Length).Select(first => string.Join(' ', words[first..]))
-            .FirstOrDefault(vocabulary.Knows);
-        var last = words.LastOrDefault()?.ToLowerInvariant();
+        var parts = Version().Replace(type ?? "", "").Split('.', '/', ':').TakeLast(MostParts)
+            .Select(part => string.Join(' ', Word().Matches(part).Select(word => word.Value)))
+            .Where(part => part.Length > 0).ToArray();
+        var name = NameOf(parts);
+        var last = parts.LastOrDefault()?.Split(' ')[^1].ToLowerInvariant();
         if (name is null && last is ("identify" or "page"))
         {
             to.WriteString("type", last);
@@ -123,6 +122,16 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
             WriteTraits(to, data);
         }
     }
+
+    // A name begins where a part does: "purchase-order.cancelled" is not about a customer's order.
+    private string? NameOf(string[] parts) => Enumerable.Range(0, parts.Length)
+        .Select(first => string.Join(' ', parts[first..]).ToLowerInvariant() switch
+        {
+            "wishlist product added" => "Product Added to Wishlist",
+            "wishlist product removed" => "Product Removed from Wishlist",
+            _ => string.Join(' ', parts[first..]),
+        })
+        .FirstOrDefault(vocabulary.Knows);
 
     // An identify event has no properties: data that names no traits consists of them.
     private static void WriteTraits(Utf8JsonWriter to, JsonElement data)

@@ -58,10 +58,10 @@ internal static class GoogleAnalytics
             throw new JsonException("The array \"events\" is missing.");
         }
 
-        // Google gives its events no ids. A request that states its time and comes again is the same one.
-        var request = root.Find("timestamp_micros").ValueKind == JsonValueKind.Undefined
-            ? null
-            : Convert.ToHexStringLower(SHA256.HashData(body.Span))[..32];
+        // Google gives its events no ids. A request that states its times and comes again is the same one.
+        var isTimed = HasTime(root) || (root.Find("events") is var all && all.GetArrayLength() > 0
+            && all.EnumerateArray().All(HasTime));
+        var request = isTimed ? Convert.ToHexStringLower(SHA256.HashData(body.Span))[..32] : null;
         var events = root.Find("events").EnumerateArray()
             .SelectMany(one => GoogleParameters.ProductsOf(one).Select(product => (one, product)))
             .Take(most + 1)
@@ -75,6 +75,8 @@ internal static class GoogleAnalytics
 
         return new Batch([.. events], null, null) { LeftOut = GoogleContext.NotKept(root) };
     }
+
+    private static bool HasTime(JsonElement part) => part.Find("timestamp_micros").ValueKind != JsonValueKind.Undefined;
 
     private static void WriteIdentify(Utf8JsonWriter to, JsonElement request, string? messageId)
     {

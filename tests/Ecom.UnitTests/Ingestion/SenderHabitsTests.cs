@@ -103,6 +103,35 @@ public sealed class SenderHabitsTests
         Assert.Equal("o1", Read.Message<OrderPlaced>(read).OrderId);
     }
 
+    [Theory]
+    [InlineData("com.example.order.cancelled", "order cancelled")]
+    [InlineData("shop/OrderCancelled.v2", "Order Cancelled")]
+    [InlineData("com.example.purchase-order.cancelled", "com.example.purchase-order.cancelled")]
+    [InlineData("erp:PurchaseOrderCancelled", "erp:PurchaseOrderCancelled")]
+    [InlineData("com.example.wishlist.product.added", "Product Added to Wishlist")]
+    public void A_type_names_an_event_by_its_last_whole_parts(string type, string name)
+    {
+        var formats = new CloudEvents(new EventVocabulary(new MoneyConverter("GBP", []), Read.Personal, 10, []));
+
+        var json = formats.Translate(JsonSerializer.SerializeToUtf8Bytes(new { type, data = new { userId = "u" } }));
+
+        Assert.Equal(name, JsonElement.Parse(json.Span).GetProperty("event").GetString());
+    }
+
+    [Fact]
+    public void Google_events_with_times_of_their_own_get_the_same_ids_when_they_come_again()
+    {
+        var body = """
+            {"client_id":"1.2","events":[
+             {"name":"refund","timestamp_micros":1773220503000000,"params":{"transaction_id":"T1","value":20}}]}
+            """u8.ToArray();
+
+        Assert.Equal(IdOf(), IdOf());
+
+        string? IdOf() => JsonElement.Parse(GoogleAnalytics.Translate(body, 10).Events[0].Span)
+            .GetProperty("messageId").GetString();
+    }
+
     [Fact]
     public void An_alias_in_a_cloud_event_links_its_two_ids()
     {
