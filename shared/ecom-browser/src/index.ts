@@ -12,7 +12,7 @@ export interface Settings {
   recommendations?: string;
   /** A key for pages: everybody can read it there, so never one of the server's. */
   key: string;
-  /** True: nothing is kept or sent before consent(true). */
+  /** True: nothing is kept, and no event or id is sent, before consent(true). */
   askFirst?: boolean;
   /** Milliseconds that a page waits for recommendations. Default 1,000. */
   patience?: number;
@@ -70,7 +70,7 @@ export class Shop {
     return id;
   }
 
-  /** The visitor gives or withdraws consent. Without it, what was kept is deleted and nothing is sent. */
+  /** The visitor gives or withdraws consent. Without it, what was kept is deleted and no event is sent. */
   consent(granted: boolean): void {
     if (!granted) {
       this.memory.clear();
@@ -130,7 +130,7 @@ export class Shop {
       throw new Error("Set recommendations to the address of the service.");
     }
 
-    return ask(bare(recommendations), key, this.anonymousId, question, patience);
+    return ask(bare(recommendations), key, this.allowed ? this.anonymousId : "", question, patience);
   }
 
   /** Fills an element with recommendations; what is shown and clicked counts for them. */

@@ -50,7 +50,7 @@ export class Outbox {
     try {
       for (let batch = this.next(); batch.length > 0; batch = this.next()) {
         const answer = await this.post(batch);
-        if (answer.status === 429 || answer.status >= 500) {
+        if (answer.status === 408 || answer.status === 429 || answer.status >= 500) {
           throw new Error(`${answer.status}`);
         }
 

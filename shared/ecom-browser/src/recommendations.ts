@@ -35,7 +35,7 @@ export interface Look {
 export async function ask(
   address: string, key: string, anonymousId: string, question: Question, patience: number,
 ): Promise<Recommendations> {
-  const query = new URLSearchParams({ anonymousId, writeKey: key });
+  const query = new URLSearchParams({ ...(anonymousId ? { anonymousId } : {}), writeKey: key });
   for (const [name, value] of Object.entries(question)) {
     for (const one of Array.isArray(value) ? value : [value]) {
       if (one !== undefined) {

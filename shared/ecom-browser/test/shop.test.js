@@ -114,6 +114,30 @@ test("without consent nothing is kept and nothing is sent", async () => {
   assert.deepEqual([...kept.keys()], ["ecom.consent"]);
 });
 
+test("without consent a question for recommendations names nobody", async () => {
+  const asked = [];
+  globalThis.fetch = async (address) => {
+    asked.push(new URL(address).searchParams.has("anonymousId"));
+    return Response.json({ items: [] });
+  };
+  const shop = new Shop({ ...settings, askFirst: true });
+
+  await shop.recommend();
+  shop.consent(true);
+  await shop.recommend();
+
+  assert.deepEqual(asked, [false, true]);
+});
+
+test("events whose upload was too slow are sent again", async () => {
+  answer = () => new Response("", { status: 408 });
+  new Shop(settings).searched("mug");
+  await pass(50);
+  await pass(1_000);
+
+  assert.equal(sent.length, 2);
+});
+
 test("a page goes on without recommendations while the platform is away", async () => {
   globalThis.fetch = async () => { throw new TypeError("away"); };
 
