@@ -27,6 +27,7 @@ internal static class TestCommand
         var command = new Command("test", "Builds everything and runs all tests.") { filter, changed, unit, keep };
         command.SetAction(async (parsed, cancellation) =>
         {
+            InstalledPackage.RequireSources("test");
             var selection = parsed.GetResult(changed) is null
                 ? new TestSelection(parsed.GetValue(filter), Classes: null)
                 : await TestSelection.OfChangesAsync(parsed.GetValue(filter), parsed.GetValue(changed), cancellation);
@@ -42,10 +43,9 @@ internal static class TestCommand
     private static async Task<int> RunAsync(
         TestSelection selection, bool unit, bool keep, CancellationToken cancellation)
     {
-        InstalledPackage.RequireSources("test");
         if (selection.Classes is { } classes)
         {
-            Terminal.Write($"The change can reach {classes.Count} test classes.");
+            Terminal.Write($"The change can reach {classes.Count} test classes. Long ones run only if edited.");
         }
 
         var counts = new TestCounts(0, 0);

@@ -8,6 +8,8 @@ namespace Ecom.Cli.Testing;
 /// </summary>
 internal sealed partial class ReachingTests
 {
+    private const string Command = "ecom-cli";
+
     private readonly Dictionary<string, SourceFile> _sources;
     private readonly Dictionary<string, Library> _libraries;
 
@@ -33,11 +35,18 @@ internal sealed partial class ReachingTests
 
         var libraries = LibrariesOf(changed);
         var named = changed.Where(path => !_sources.ContainsKey(path) && LibraryOf(path) is null)
-            .SelectMany(path => path.Split('/').Skip(1)).ToHashSet();
+            .SelectMany(path => path.Split('/').Skip(path.Contains('/') ? 1 : 0)).ToHashSet();
+
+        // Some tests start the command as a process.
+        if (changed.Any(path => path.StartsWith("deploy/cli/", StringComparison.Ordinal)))
+        {
+            named.Add(Command);
+        }
+
         var reached = _sources
             .Where(source => changed.Contains(source.Key)
                 || libraries.Any(source.Value.Uses)
-                || named.Any(source.Value.Quotes))
+                || named.Any(name => source.Value.Quotes(name) && (name != Command || IsOfTests(source.Key))))
             .Select(source => source.Value).ToHashSet();
         for (var last = reached.ToList(); last.Count > 0; reached.UnionWith(last))
         {
@@ -46,6 +55,12 @@ internal sealed partial class ReachingTests
 
         return [.. reached.SelectMany(source => source.TestClasses).Order(StringComparer.Ordinal)];
     }
+
+    /// <summary>Full names of the test classes that stand in some files.</summary>
+    public IReadOnlyList<string> In(IEnumerable<string> paths) =>
+        [.. paths.Where(_sources.ContainsKey).SelectMany(path => _sources[path].TestClasses)];
+
+    private static bool IsOfTests(string path) => path.StartsWith("tests/", StringComparison.Ordinal);
 
     // The changed ones and all that are built on them.
     private HashSet<string> LibrariesOf(IEnumerable<string> changed)

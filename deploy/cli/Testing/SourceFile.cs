@@ -10,6 +10,7 @@ internal sealed partial class SourceFile
     private readonly HashSet<string> _declared;
     private readonly HashSet<string> _words;
     private readonly HashSet<string> _namespaces;
+    private readonly HashSet<string> _quoted;
 
     public SourceFile(string text)
     {
@@ -18,6 +19,7 @@ internal sealed partial class SourceFile
         _declared = [.. Captured(Declaration()), .. Captured(ExtensionMethod())];
         _words = [.. Word().Matches(text).Select(word => word.Value)];
         _namespaces = [.. Captured(UsedNamespace())];
+        _quoted = [.. Captured(Quoted()).SelectMany(path => path.Split(path.EndsWith('.') ? '.' : '/'))];
         TestClasses = Test().IsMatch(text)
             ? [.. _declared.Where(name => name.EndsWith("Tests", StringComparison.Ordinal)).Select(Qualified)]
             : [];
@@ -37,8 +39,8 @@ internal sealed partial class SourceFile
                 || Uses(other._namespace)
                 || _text.Contains($"{other._namespace.Split('.')[^1]}.{name}", StringComparison.Ordinal)));
 
-    /// <summary>Whether a file or folder of this name is read here.</summary>
-    public bool Quotes(string name) => _text.Contains($"\"{name}\"", StringComparison.Ordinal);
+    /// <summary>Whether a file or folder of this name is read here: alone, in a path or as a resource.</summary>
+    public bool Quotes(string name) => _quoted.Contains(name);
 
     private static bool IsIn(string name, string outer) =>
         name == outer || name.StartsWith(outer + ".", StringComparison.Ordinal);
@@ -56,6 +58,9 @@ internal sealed partial class SourceFile
 
     [GeneratedRegex(@" static [^=;(]* (\w+)(?:<[^>]*>)?\(\s*this ")]
     private static partial Regex ExtensionMethod();
+
+    [GeneratedRegex("\"([^\"\\s]+)\"")]
+    private static partial Regex Quoted();
 
     [GeneratedRegex(@"\w+")]
     private static partial Regex Word();

@@ -7,27 +7,37 @@ namespace Ecom.Cli.Testing;
 /// <param name="Classes">Full names of the only classes to run; null for all.</param>
 internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Classes)
 {
-    // The longest tests have this trait. They are left to the run of all tests.
+    // The longest tests have this trait. They are left to the run of all tests, unless they were edited.
     private const string NotLong = "Length!=Long";
 
     // They read the repository itself, so that any change can reach them.
     private static readonly string[] _always = ["Ecom.UnitTests.Architecture.", "Ecom.UnitTests.Tidy."];
 
+    /// <summary>Those of the classes whose own file has changed.</summary>
+    public IReadOnlyList<string> Edited { get; init; } = [];
+
     /// <summary>The tests that can reach what differs from a commit.</summary>
     /// <param name="filter">Narrows the choice further.</param>
-    /// <param name="commit">By default the last one that the upstream branch has too.</param>
+    /// <param name="commit">By default the last one that the upstream branch has too, else the last one.</param>
     /// <param name="cancellation">Ends the wait for Git.</param>
     public static async Task<TestSelection> OfChangesAsync(
         string? filter, string? commit, CancellationToken cancellation)
     {
-        commit ??= (await GitAsync(["merge-base", "HEAD", "@{upstream}"], cancellation)).Single();
+        commit ??= await ExternalCommand.TryRunAsync(
+            "git", ["-C", Repository.Root, "merge-base", "HEAD", "@{upstream}"], cancellation) is { ExitCode: 0 } pushed
+            ? pushed.Output.Trim()
+            : "HEAD";
         var changed = await GitAsync(["diff", "--name-only", "--no-renames", commit, "--"], cancellation);
         var added = await GitAsync(["ls-files", "--others", "--exclude-standard"], cancellation);
         var known = await GitAsync(["ls-files", "*.cs", "*.csproj"], cancellation);
         var sources = known.Concat(added.Where(path => Path.GetExtension(path) is ".cs" or ".csproj"))
             .Where(path => File.Exists(Path.Combine(Repository.Root, path)))
             .ToDictionary(path => path, path => File.ReadAllText(Path.Combine(Repository.Root, path)));
-        return new TestSelection(filter, new ReachingTests(sources).Of([.. changed, .. added]));
+        var tests = new ReachingTests(sources);
+        return new TestSelection(filter, tests.Of([.. changed, .. added]))
+        {
+            Edited = tests.In([.. changed, .. added]),
+        };
     }
 
     /// <summary>Whether anything of a test project is to run.</summary>
@@ -42,7 +52,8 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
         }
 
         var classes = string.Join('|', NamesOf(project).Select(name => $"FullyQualifiedName~{name}"));
-        return $"({classes})&{NotLong}" + (Filter is null ? "" : $"&({Filter})");
+        var length = string.Join('|', Edited.Select(name => $"FullyQualifiedName~{name}.").Prepend(NotLong));
+        return $"({classes})&({length})" + (Filter is null ? "" : $"&({Filter})");
     }
 
     private IEnumerable<string> NamesOf(string project) =>

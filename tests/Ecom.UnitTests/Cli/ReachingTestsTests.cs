@@ -22,6 +22,26 @@ public sealed class ReachingTestsTests
                 [Fact]
             }
             """,
+        ["deploy/cli/Mappings.cs"] = """
+            namespace Shops;
+            class Mappings { string _resources = ".Maps."; }
+            """,
+        ["tests/Shops/PageTests.cs"] = """
+            namespace Shops;
+            public sealed class PageTests(Mappings mappings)
+            {
+                private readonly string[] _read = ["docs/one.md", "NOTES.md", "tests/Golden"];
+                [Fact]
+            }
+            """,
+        ["tests/Shops/CommandTests.cs"] = """
+            namespace Shops;
+            public sealed class CommandTests
+            {
+                private const string Started = "ecom-cli";
+                [Fact]
+            }
+            """,
         ["tests/Shops/Forecasting/StockTests.cs"] = """
             using Ecom.Forecasting;
             namespace Shops.Forecasting;
@@ -41,6 +61,11 @@ public sealed class ReachingTestsTests
     [InlineData("tests/Shops/Fraud/FraudFixture.cs", "Shops.Fraud.AlertTests")]
     [InlineData("tests/Shops/Fraud/AlertTests.cs", "Shops.Fraud.AlertTests")]
     [InlineData("deploy/samples/page.html", "Shops.Forecasting.StockTests")]
+    [InlineData("docs/one.md", "Shops.PageTests")]
+    [InlineData("NOTES.md", "Shops.PageTests")]
+    [InlineData("tests/Golden/order.json", "Shops.PageTests")]
+    [InlineData("deploy/cli/Maps/shop.json", "Shops.CommandTests Shops.PageTests")]
+    [InlineData("deploy/cli/Gone.cs", "Shops.CommandTests")]
     [InlineData("docs/running.md", "")]
     public void A_change_reaches_the_tests_that_use_it_directly_or_through_others(string path, string expected) =>
         Assert.Equal(expected, string.Join(' ', _tests.Of([path])!));

@@ -12,8 +12,14 @@ public sealed class TestSelectionTests
 
     [Fact]
     public void Of_what_a_change_reaches_the_longest_tests_are_left_out() => Assert.Equal(
-        "(FullyQualifiedName~Ecom.IntegrationTests.Fraud.AlertTests.)&Length!=Long&(Name~Alert)",
+        "(FullyQualifiedName~Ecom.IntegrationTests.Fraud.AlertTests.)&(Length!=Long)&(Name~Alert)",
         _changed.FilterOf("Ecom.IntegrationTests"));
+
+    [Fact]
+    public void A_long_test_that_was_edited_runs() => Assert.Contains(
+        "&(Length!=Long|FullyQualifiedName~Ecom.IntegrationTests.Fraud.AlertTests.)&",
+        (_changed with { Edited = _changed.Classes! }).FilterOf("Ecom.IntegrationTests"),
+        StringComparison.Ordinal);
 
     [Fact]
     public void Tests_that_read_the_repository_always_run()
