@@ -78,6 +78,6 @@ public static class TorchRuntime
 /// <param name="reason">What the loader says.</param>
 public sealed class TorchUnavailableException(string reason) : Exception(
     $"Deep models need libtorch, which cannot be loaded here: {reason} It runs on Linux x64 with glibc 2.29 or newer. "
-    + "In a checkout, build shared/Ecom.Algorithms.Deep. Without one, run \"dotnet package download Ecom.Deep --output "
-    + ".local/packages\" in the shop's folder, then \"ecom up\". Or set Training:TorchPath to the folder of its files. "
-    + "All other trainers work without it.");
+    + "In a checkout, build shared/Ecom.Algorithms.Deep. Without one, run \"dotnet package download Ecom.Deep --source "
+    + "FOLDER --output .local/packages\" in the shop's folder, with the FOLDER that \"pack --deep\" filled, then "
+    + "\"ecom up\". Or set Training:TorchPath to the folder of its files. All other trainers work without it.");

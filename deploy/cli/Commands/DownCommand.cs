@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Pack;
 using Ecom.Cli.Services;
 using Ecom.Cli.Testing;
 
@@ -18,6 +19,11 @@ internal static class DownCommand
 
     private static async Task<int> RunAsync(bool purge, CancellationToken cancellation)
     {
+        if (InstalledPackage.Programs is not null && !Directory.Exists(Repository.MainInstance))
+        {
+            throw new SetupException("There is no shop in this folder. Run this where you started it.");
+        }
+
         await Terminal.RunAsync("stopping", async report =>
         {
             await EcomSystem.OfCheckout().DownAsync(purge, report, cancellation);

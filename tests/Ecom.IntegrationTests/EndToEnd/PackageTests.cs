@@ -56,7 +56,8 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         Say("installed");
 
         Assert.Equal(release.Version, (await EcomAsync("--version")).Trim());
-        Assert.Contains("ecom down", await EcomAsync("up"), StringComparison.Ordinal);
+        Assert.Contains("no shop in this folder", (await RunAsync("down")).Output, StringComparison.Ordinal);
+        Assert.Contains("· ecom down", await EcomAsync("up"), StringComparison.Ordinal);
         Say("is up");
         await EcomAsync("simulate", "--customers", "30", "--days", "14", "--json");
         Say("sent a shop");
