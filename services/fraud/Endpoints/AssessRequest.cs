@@ -64,6 +64,9 @@ internal sealed record AssessRequest
 
     public string? EmailHash { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>Such as example.com; send it with <c>emailHash</c>, or models see a payment without e-mail.</summary>
+    public string? EmailDomain { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
+
     public string? BillingCountry { get; init => field = CleanText.Clean(value); }
 
     public string? ShippingCountry { get; init => field = CleanText.Clean(value); }
@@ -169,7 +172,7 @@ internal sealed record AssessRequest
             CardHash = card,
             CardScheme = CardScheme ?? named?.Derived,
             CardCountry = Countries.Code(CardCountry),
-            EmailDomain = email?.Derived,
+            EmailDomain = email?.Derived ?? EmailDomain,
             EmailHash = EmailHash ?? email?.Hash,
             BillingCountry = Countries.Code(BillingCountry),
             ShippingCountry = Countries.Code(ShippingCountry),
@@ -215,6 +218,8 @@ internal sealed record AssessRequest
         (string Field, string? Value, string? Read, string Wanted)[] words =
         [
             ("cardBin", CardBin, PaymentChecks.Bin(CardBin), "the first six to eight digits of the card's number"),
+            ("emailDomain", EmailDomain, Uri.CheckHostName(EmailDomain) == UriHostNameType.Dns ? EmailDomain : null,
+                "what follows the @, such as example.com"),
             ("cardFunding", CardFunding, PaymentChecks.Funding(CardFunding), "credit, debit or prepaid"),
             ("avsResult", AvsResult, PaymentChecks.Address(AvsResult), "match, partial, mismatch or unchecked"),
             ("cvcResult", CvcResult, PaymentChecks.Code(CvcResult), "match, mismatch or unchecked"),

@@ -82,6 +82,17 @@ public sealed class AssessRequestTests
     }
 
     [Fact]
+    public void A_checkout_that_keeps_the_address_to_itself_can_name_its_domain()
+    {
+        var request = _clean with { Email = null, EmailDomain = "Example.COM" };
+
+        Assert.Empty(request.Problems("GBP", _personal, _now));
+        Assert.Equal("example.com", request.ToPayment("GBP", _personal, _now).EmailDomain);
+        Assert.Equal(
+            ["emailDomain"], (request with { EmailDomain = "ann@example.com" }).Problems("GBP", _personal, _now).Keys);
+    }
+
+    [Fact]
     public void A_blank_id_is_none()
     {
         var request = _clean with { PaymentId = " ", CustomerId = "" };

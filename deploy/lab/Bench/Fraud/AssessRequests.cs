@@ -75,6 +75,7 @@ internal sealed class AssessRequests : IDisposable
             payment.Source.DeviceId,
             payment.Source.SessionId,
             payment.EmailHash,
+            payment.EmailDomain,
             payment.BillingCountry,
             payment.ShippingCountry,
             payment.BillingAddressHash,
