@@ -114,6 +114,10 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     {
         const string Sql = """
             do $do$ begin
+                -- The first release lacks the function; ingestion adds it.
+                if to_regprocedure('ingestion.log_transaction(xid8)') is null then
+                    return;
+                end if;
                 execute format(
                     'create or replace function ingestion.log_transaction(id xid8) returns xid8 language sql immutable '
                         || 'as %L',

@@ -34,7 +34,7 @@ internal sealed class RejectedRows
         }
     }
 
-    /// <summary>Rejects the faulty rows of an order, and keeps back the others.</summary>
+    /// <summary>Keeps back the rows of an order, so that it can be corrected and sent whole.</summary>
     public void Add(IReadOnlyList<Record> rows, Faults faults)
     {
         foreach (var (row, reason) in faults.Found)
@@ -42,15 +42,10 @@ internal sealed class RejectedRows
             Add(row.Table.Number, row.Line, reason);
         }
 
-        HoldBack(rows, faults.Found[0].Row);
-    }
-
-    /// <summary>Keeps back the rows of an order, so that it can be corrected and sent whole.</summary>
-    public void HoldBack(IReadOnlyList<Record> rows, Record faulty)
-    {
+        var first = faults.Found[0].Row;
         foreach (var row in rows)
         {
-            _rows.TryAdd((row.Table.Number, row.Line), ($"kept back with line {faulty.Line}", false));
+            _rows.TryAdd((row.Table.Number, row.Line), ($"kept back with line {first.Line}", false));
         }
     }
 

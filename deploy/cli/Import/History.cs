@@ -59,10 +59,6 @@ internal sealed class History : IDisposable
                 case RecordKind.Products:
                     history.Catalogue.List(group, faults);
                     break;
-                case RecordKind.Orders when group.FirstOrDefault(row => row.IsRejected) is { } faulty:
-                    history.Figures.AddUnread(group.Count(row => !row.IsRejected && OrderReader.IsLine(row)));
-                    rejected.HoldBack(group, faulty);
-                    break;
                 case RecordKind.Orders:
                     orders.Add(group, faults);
                     break;

@@ -16,7 +16,14 @@ internal sealed class OrderIntake(
         }
 
         var rows = WithoutRepeated(group);
-        var lines = rows.Count(OrderReader.IsLine);
+        var lines = rows.Count(row => !row.IsRejected && OrderReader.IsLine(row));
+        if (rows.FirstOrDefault(row => row.IsRejected) is { } rejected)
+        {
+            figures.AddUnread(lines);
+            faults.Add(rejected, "the row cannot be read");
+            return;
+        }
+
         if (IsOfSeveral(rows))
         {
             figures.AddUnread(lines);
@@ -55,7 +62,9 @@ internal sealed class OrderIntake(
             }
         }
 
-        var payment = rows.First(Targets.Payment) is null ? null : PaymentJson.Attempt(json, order, rows, faults);
+        var payment = faults.Found.Count == 0 && rows.First(Targets.Payment) is not null
+            ? PaymentJson.Attempt(json, order, rows, faults)
+            : null;
         if (faults.Found.Count > 0)
         {
             figures.AddUnread(lines);

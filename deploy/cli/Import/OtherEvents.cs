@@ -15,7 +15,8 @@ internal sealed class OtherEvents(EventJson json, People people)
     private static readonly HashSet<string> _lists =
         new(StringComparer.OrdinalIgnoreCase) { "Product List Viewed", "Cart Viewed", "Checkout Started" };
 
-    private static readonly string[] _ofOneList = [Targets.Event, Targets.Time, Targets.Customer, Targets.Visitor];
+    private static readonly string[] _ofOneList =
+        [Targets.Event, Targets.Time, Targets.Customer, Targets.CustomerKey, Targets.Email, Targets.Visitor];
 
     /// <summary>Whether two rows of a file are products of the same list, cart or checkout.</summary>
     public static bool AreOneList(Record one, Record other) =>

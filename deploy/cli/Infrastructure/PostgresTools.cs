@@ -47,6 +47,11 @@ internal sealed class PostgresTools(string administrator)
 
     private async Task RunAsync(string program, string database, string[] arguments, CancellationToken cancellation)
     {
+        if (DebianPackages.PostgresClientFor(program, serverVersion: 0) is null)
+        {
+            await DebianPackages.EnsureAsync([PostgresServer.Name], _ => { }, cancellation);
+        }
+
         var settings = new NpgsqlConnectionStringBuilder(administrator) { Database = database, Pooling = false };
         var start = new ProcessStartInfo(
             Find(program, await ReadVersionAsync(settings, cancellation)),

@@ -78,6 +78,12 @@ internal sealed record AssessBody
     {
         try
         {
+            // The first release answered whatever stood here.
+            if (name == "emailDomain" && value.ValueKind != JsonValueKind.Null)
+            {
+                return Uri.CheckHostName(Text(value)) != UriHostNameType.Dns;
+            }
+
             return _identifying.Contains(name) && Text(value) is { Length: <= CleanText.LongestId } text
                 && (Placeholders.Contains(text) || name switch
                 {

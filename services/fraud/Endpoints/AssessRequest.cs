@@ -218,8 +218,6 @@ internal sealed record AssessRequest
         (string Field, string? Value, string? Read, string Wanted)[] words =
         [
             ("cardBin", CardBin, PaymentChecks.Bin(CardBin), "the first six to eight digits of the card's number"),
-            ("emailDomain", EmailDomain, Uri.CheckHostName(EmailDomain) == UriHostNameType.Dns ? EmailDomain : null,
-                "what follows the @, such as example.com"),
             ("cardFunding", CardFunding, PaymentChecks.Funding(CardFunding), "credit, debit or prepaid"),
             ("avsResult", AvsResult, PaymentChecks.Address(AvsResult), "match, partial, mismatch or unchecked"),
             ("cvcResult", CvcResult, PaymentChecks.Code(CvcResult), "match, mismatch or unchecked"),

@@ -108,10 +108,14 @@ internal sealed class BrowserLinks
             cancellation);
         foreach (var turn in links.GroupBy(link => link.Turn))
         {
+            // An erasure before this has left nothing to hand over; one after it finds the rows.
+            await using var transaction = await connection.BeginTransactionAsync(cancellation);
+            await ErasureLock.ShareAsync(connection, cancellation);
             await HandOverAsync(
                 connection,
                 [.. turn.Select(link => (Visitor.Anonymous(link.Browser), Visitor.Customer(link.Customer)))],
                 cancellation);
+            await transaction.CommitAsync(cancellation);
         }
 
         return [.. links.Select(link => Visitor.Customer(link.Customer)).Distinct()];

@@ -30,7 +30,7 @@ public sealed class OvertakingTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task What_a_browser_did_before_its_sign_in_is_the_customers_and_what_it_did_later_is_not()
+    public async Task An_event_that_its_sign_in_overtook_hands_the_history_over_and_a_later_one_does_not()
     {
         await using var host = await StartAsync(backends, new SetClock(_now));
         await using var connection = await host.ConnectAsync();

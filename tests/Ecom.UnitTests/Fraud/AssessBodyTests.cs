@@ -113,6 +113,17 @@ public sealed class AssessBodyTests
         Assert.Equal("visa", payment.CardScheme);
     }
 
+    [Theory]
+    [InlineData("\"example.com\"", "example.com")]
+    [InlineData("\"ann@example.com\"", null)]
+    [InlineData("[]", null)]
+    public void An_email_domain_that_is_none_is_named_as_ignored(string json, string? domain)
+    {
+        var body = Read($$"""{"emailDomain":{{json}}}""");
+
+        Assert.Equal((domain, domain is null), (body.Request!.EmailDomain, body.Ignored.Contains("emailDomain")));
+    }
+
     [Fact]
     public void A_card_number_is_checked() => Assert.Contains(
         "cardNumber", Read("""{"cardNumber":"4111"}""").Request!.Problems("GBP", _personal, DateTimeOffset.UnixEpoch));

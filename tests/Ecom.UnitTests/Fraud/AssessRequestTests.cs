@@ -88,8 +88,6 @@ public sealed class AssessRequestTests
 
         Assert.Empty(request.Problems("GBP", _personal, _now));
         Assert.Equal("example.com", request.ToPayment("GBP", _personal, _now).EmailDomain);
-        Assert.Equal(
-            ["emailDomain"], (request with { EmailDomain = "ann@example.com" }).Problems("GBP", _personal, _now).Keys);
     }
 
     [Fact]

@@ -36,6 +36,16 @@ public sealed class HeldBackTests : IDisposable
     }
 
     [Fact]
+    public void An_order_that_a_later_export_has_whole_is_taken_from_there()
+    {
+        const string Mug = "1,2026-03-14,ann@x.example,MUG,1,5\n";
+        var cut = _files.Write("january.csv", $"{Header}{Mug}1,2026-03-14,ann@x.example,PEN");
+        var whole = _files.Write("february.csv", $"{Header}{Mug}1,2026-03-14,ann@x.example,PEN,1,2\n");
+
+        Assert.Equal(7m, ShopFiles.Report(_files.Read([cut, whole])).Revenue);
+    }
+
+    [Fact]
     public void Neither_a_file_of_the_same_name_nor_a_dry_run_deletes_rejected_rows()
     {
         Directory.CreateDirectory(Path.Combine(_files.Folder, "later"));
