@@ -108,6 +108,9 @@ internal static class TestCommand
 
         // Nothing that tests start runs long enough to gain from compiling by profile.
         start.Environment["DOTNET_TieredPGO"] = "0";
+
+        // LightGBM's threads sleep between rounds instead of spinning on cores that other tests need.
+        start.Environment["OMP_WAIT_POLICY"] = "passive";
         if (addresses is not null)
         {
             start.Environment["ECOM_TEST_POSTGRES"] = addresses.Postgres;

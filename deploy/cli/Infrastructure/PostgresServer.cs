@@ -166,6 +166,8 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         log_timezone = 'UTC'
         lc_messages = 'C'
         log_checkpoints = off
+        # Tests make hundreds of short-lived databases, and analyse those whose plans they check.
+        autovacuum = {(durable ? "on" : "off")}
         fsync = {(durable ? "on" : "off")}
         full_page_writes = {(durable ? "on" : "off")}
         synchronous_commit = {(durable ? "on" : "off")}
