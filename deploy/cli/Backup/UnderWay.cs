@@ -60,7 +60,11 @@ internal sealed class UnderWay(NpgsqlConnection connection, DateTimeOffset copie
 
         await SendFoundAsync(cancellation);
         await TellChampionsAsync(cancellation);
-        await TellSegmentsAsync(cancellation);
+        if (await HasSegmentsAsync(cancellation))
+        {
+            await TellSegmentsAsync(cancellation);
+        }
+
         await TellAlertsAsync(cancellation);
         var outboxes = ServiceDefinition.All.Select(service => $"select 1 from {service.Schema}.outbox");
         await using var count = new NpgsqlCommand(
@@ -170,6 +174,14 @@ internal sealed class UnderWay(NpgsqlConnection connection, DateTimeOffset copie
         """,
         cancellation,
         new NpgsqlParameter<string> { TypedValue = NameOf(typeof(ModelPromoted)) });
+
+    // A backup that was taken just before the first upgrade lacks the table.
+    private async Task<bool> HasSegmentsAsync(CancellationToken cancellation)
+    {
+        await using var command = new NpgsqlCommand(
+            "select to_regclass('profiling.customer_segments') is not null", connection);
+        return await command.ExecuteScalarAsync(cancellation) is true;
+    }
 
     private Task TellSegmentsAsync(CancellationToken cancellation) => RunAsync(
         """
