@@ -12,7 +12,7 @@ internal static class Redaction
 {
     public const string Mask = "***";
 
-    private static readonly HashSet<string> _plainPersonal =
+    private static readonly HashSet<string> _plainNames =
         new(StringComparer.OrdinalIgnoreCase) { "country", "createdAt", "created_at", "purpose", "granted", "at" };
 
     /// <summary>The event as JSON that holds no clear e-mail, phone, address, card or IP.</summary>
@@ -103,7 +103,7 @@ internal static class Redaction
         {
             writer.WriteStringValue(hashed is null ? Mask : personal.Seal(hashed));
         }
-        else if (PersonalValues.IsPersonal(name) || (inPersonal && !_plainPersonal.Contains(name)))
+        else if (PersonalValues.IsPersonal(name) || (inPersonal && !_plainNames.Contains(name)))
         {
             writer.WriteStringValue(Mask);
         }
