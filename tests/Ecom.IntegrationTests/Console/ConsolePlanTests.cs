@@ -11,13 +11,16 @@ namespace Ecom.IntegrationTests.Console;
 public sealed class ConsolePlanTests(Backends backends)
     : PlanTests(backends, "console", builder => builder.AddConsole())
 {
+    // Not the clock's time: at some hours a day would hold so few spans that reading them all is the cheapest plan.
+    private static readonly DateTimeOffset Newest = new(2026, 3, 12, 22, 0, 0, TimeSpan.Zero);
+
     // Traces of five spans, spread over two days; one in a hundred is of an order, one in ten links to the one before.
     protected override string Fill => $$"""
-        select ensure_span_day(current_date - back) from generate_series(0, 2) back;
+        select ensure_span_day(date '{{Newest:yyyy-MM-dd}}' - back) from generate_series(0, 2) back;
         insert into spans (trace_id, span_id, parent_id, service, scope, name, kind, started_at, duration_us, status,
             attributes, links, refs)
         select 't' || i / 5, 's' || i, case when i % 5 > 0 then 's' || i / 5 * 5 end, 'ecom-' || i % 2, 'scope', 'name',
-               0, now() - make_interval(secs => i * 160000.0 / {{Many}}), 100, 0, '{}',
+               0, timestamptz '{{Newest:O}}' - make_interval(secs => i * 160000.0 / {{Many}}), 100, 0, '{}',
                case when i % 50 = 0 then jsonb_build_array(
                    jsonb_build_object('traceId', 't' || i / 5 + 1, 'spanId', 's' || i + 5)) end,
                case when i % 500 = 0 then array[
@@ -30,7 +33,6 @@ public sealed class ConsolePlanTests(Backends backends)
     [Fact]
     public async Task A_list_of_traces_costs_what_it_shows()
     {
-        var now = DateTimeOffset.UtcNow;
         TraceQuery[] queries =
         [
             new() { Limit = Page },
@@ -38,7 +40,7 @@ public sealed class ConsolePlanTests(Backends backends)
             new() { Limit = Page, Service = "absent" },
             new() { Limit = Page, OrderId = "o500" },
             new() { Limit = Page, CustomerId = "c500", Service = "ecom-0" },
-            new() { Limit = Page, From = now.AddHours(-30), To = now.AddHours(-20) },
+            new() { Limit = Page, From = Newest.AddHours(-30), To = Newest.AddHours(-20) },
         ];
         foreach (var query in queries)
         {
