@@ -17,6 +17,9 @@ public sealed partial class ForecastingPlanTests(Backends backends)
 {
     private static readonly DateOnly _today = DateOnly.FromDateTime(DateTime.UtcNow);
 
+    // The same day in SQL, also if midnight passes before the tables are filled.
+    private static readonly string _day = $"date '{_today:yyyy-MM-dd}'";
+
     // Each product sold today and in each of the last four quarters; of the purchase orders and proposals a few are
     // open. Five products have records of the last hundred days, all have older ones.
     protected override string Fill => $"""
@@ -25,19 +28,19 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         select 'p' || i, 1, 'Tea ' || i, 'Drinks / Tea ' || i % 100, 500, true, 100, true, now(), 100
         from generate_series(1, {Many}) i;
         insert into order_lines (order_id, product_id, day, units, revenue, placed_at)
-        select 'o' || product_id || '-' || back, product_id, current_date - 90 * back, 1, 500,
+        select 'o' || product_id || '-' || back, product_id, {_day} - 90 * back, 1, 500,
                now() - make_interval(days => 90 * back)
         from products cross join generate_series(0, 4) back;
         insert into cancelled_orders select order_id from order_lines where order_id like '%00-1';
         insert into price_changes select product_id, now() - interval '1 year', 500, 400 from products;
         insert into stock_levels
-        select product_id, current_date - back, now() - make_interval(days => back), 100
+        select product_id, {_day} - back, now() - make_interval(days => back), 100
         from products cross join generate_series(1, 2) back;
         insert into market_prices
-        select product_id, 'other', current_date - 1, 490, 'EUR', now() - interval '1 day', null from products;
+        select product_id, 'other', {_day} - 1, 490, 'EUR', now() - interval '1 day', null from products;
         insert into forecasts (product_id, origin, method, point, low80, high80, low95, high95, backtests, history_days,
             next28_days, safety_stock, reorder_point, order_up_to, lead_time_days, service_level, forecasted_at, run_id)
-        select product_id, current_date - 1, 'mean', days, days, days, days, days, '[]', 730, row_number() over (), 1,
+        select product_id, {_day} - 1, 'mean', days, days, days, days, days, '[]', 730, row_number() over (), 1,
                5, 20, 7, 0.95, now(), 1
         from products cross join (select array_fill(1::float8, array[28]) as days) as ahead;
         insert into forecast_runs (state, finished_at) select 'succeeded', now() from generate_series(1, {Many});
@@ -57,22 +60,22 @@ public sealed partial class ForecastingPlanTests(Backends backends)
                case when received_quantity = 0 then 'open' else 'accepted' end, placed_at
         from purchase_orders;
         insert into forecast_records
-        select 'p' || i, current_date - back, 'mean', 1, 1, 1, 1, 1, 1, case when back > 28 then 1 end, false
+        select 'p' || i, {_day} - back, 'mean', 1, 1, 1, 1, 1, 1, case when back > 28 then 1 end, false
         from (select i, 100 + i % 300 from generate_series(1, {Many}) i
               union all select i, back from generate_series(1, 5) i, generate_series(0, 99) back) as made (i, back);
         insert into forecast_weeks
         select origin, product_id, array[1, 1, 1, 1], 1,
-               array_fill(1, array[least(4, (current_date - 1 - origin) / 7)]),
-               case when origin >= current_date - 28 then origin + 7 * ((current_date - 1 - origin) / 7 + 1) end
+               array_fill(1, array[least(4, ({_day} - 1 - origin) / 7)]),
+               case when origin >= {_day} - 28 then origin + 7 * (({_day} - 1 - origin) / 7 + 1) end
         from forecast_records;
-        insert into accuracy_falls select current_date - i, 0.5, 0.8 from generate_series(1, {Many}) i;
+        insert into accuracy_falls select {_day} - i, 0.5, 0.8 from generate_series(1, {Many}) i;
         insert into corrections
-        select gen_random_uuid(), 'p' || i, 2, current_date - 9, current_date - 2, '', now() - i * interval '1 minute',
+        select gen_random_uuid(), 'p' || i, 2, {_day} - 9, {_day} - 2, '', now() - i * interval '1 minute',
                'test'
         from generate_series(1, {Many}) i;
         insert into events
         select 'e' || i, 'Fair', 'other', null, day, day, now(), 'test'
-        from generate_series(1, {Many}) i, lateral (select current_date + 20 - i / 2 as day) as held;
+        from generate_series(1, {Many}) i, lateral (select {_day} + 20 - i / 2 as day) as held;
         insert into promotions
         select event_id, name, null, array['p2'], first_day, last_day, 0.1, now(), 'test' from events;
         """;

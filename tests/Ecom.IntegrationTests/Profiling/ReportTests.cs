@@ -22,7 +22,7 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
     public async Task Cohorts_and_the_grid_tell_who_came_back()
     {
         await PublishAsync(Order("a1", "ann", MonthsAgo(3), pounds: 10));
-        await PublishAsync(Order("a2", "ann", MonthsAgo(3).AddDays(1), pounds: 20));
+        await PublishAsync(Order("a2", "ann", MonthsAgo(3), pounds: 20));
         await PublishAsync(Order("a3", "ann", MonthsAgo(1), pounds: 40));
         await PublishAsync(Order("b1", "bob", MonthsAgo(3), pounds: 5));
         await PublishAsync(Order("c1", "cara", MonthsAgo(1), pounds: 7));
