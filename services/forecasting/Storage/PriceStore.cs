@@ -71,8 +71,12 @@ internal sealed class PriceStore(
         const string Sql = """
             select product_id, name, category, price, cost from products where product_id = any(@productIds);
             select product_id, (changed_at at time zone @zone)::date as day, price, cost
-            from price_changes
-            where product_id = any(@productIds)
+            from (
+                select *, array[price, cost] is distinct from lag(array[price, cost]) over changes as differs
+                from price_changes
+                where product_id = any(@productIds)
+                window changes as (partition by product_id order by changed_at)) as stated
+            where differs
             order by product_id, changed_at;
             select * from planned_prices
             where product_id = any(@productIds) and first_day >= @today

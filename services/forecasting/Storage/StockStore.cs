@@ -24,9 +24,11 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     private const string IsNews =
         "(excluded.told_stock is distinct from products.told_stock or @StockToldAt > products.told_at)";
 
+    // Versions may overtake each other. An unchanged price is left out of the history only if the version before it is
+    // known, and a version that comes late still adds its price and stock.
     private const string Upsert = $"""
         with before as (
-            select active, available_from, available_until from products where product_id = @ProductId
+            select version, active, available_from, available_until from products where product_id = @ProductId
         ), sent as (
             insert into products (product_id, version, name, category, price, cost, active, available_from,
                 available_until, stock, stock_live, in_stock_at, told_at, told_stock)
@@ -47,16 +49,25 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
         ), priced as (
             insert into price_changes (product_id, changed_at, price, cost)
             select product_id, @ChangedAt, price, cost from sent
-            where not exists (
+            where not exists (select from before where version = @Version - 1) or not exists (
                 select from (
                     select price, cost from price_changes
                     where product_id = @ProductId and changed_at <= @ChangedAt
                     order by changed_at desc limit 1) as last
                 where (last.price, last.cost) is not distinct from (sent.price, sent.cost))
             on conflict (product_id, changed_at) do update set price = excluded.price, cost = excluded.cost
+        ), priced_late as (
+            insert into price_changes (product_id, changed_at, price, cost)
+            select @ProductId, @ChangedAt, @Price, @Cost where not exists (select from sent)
+            on conflict do nothing
         ), levelled as (
             insert into stock_levels (product_id, day, told_at, stock)
             select product_id, @Day, @ReportedAt, told_stock from sent where told_at = @ReportedAt
+            union all
+            select @ProductId, @Day, @StockToldAt, @Stock
+            where not exists (select from sent) and @StockToldAt::timestamptz is not null
+              and not exists (
+                  select from stock_levels where product_id = @ProductId and day = @Day and told_at = @StockToldAt)
             on conflict (product_id, day) do update set told_at = excluded.told_at, stock = excluded.stock
             where stock_levels.told_at <= excluded.told_at
         ), back as (

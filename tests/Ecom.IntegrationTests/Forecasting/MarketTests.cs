@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Ecom.Contracts;
 using Ecom.Contracts.Forecasts;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -119,7 +118,4 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
         Currency = "GBP",
         ObservedAt = LastDay.AddHours(hour - 12),
     };
-
-    private static Money Pence(long amount) =>
-        new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" };
 }

@@ -1,5 +1,4 @@
 using Ecom.Client;
-using Ecom.Contracts;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -132,9 +131,6 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
             && await shop.CountAsync("order_lines") == Days * products.Length);
         await shop.ForecastAllAsync();
     }
-
-    private static Money Pence(long amount) =>
-        new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" };
 
     // The service gets every request, and an answer is lost on its way back.
     private sealed class LossyLine : DelegatingHandler

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Client;
-using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -274,9 +273,4 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
     }
 
     private static double Units(JsonElement plan) => plan.GetProperty("units").GetDouble();
-
-    private static Money Pounds(long amount) => Pence(100 * amount);
-
-    private static Money Pence(long amount) =>
-        new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" };
 }

@@ -180,6 +180,11 @@ internal sealed class RunningForecasting : IAsyncDisposable
         PartitionKey = orderId,
     };
 
+    public static Money Pounds(long amount) => Pence(100 * amount);
+
+    public static Money Pence(long amount) =>
+        new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" };
+
     /// <summary>The product as the shop tells it now; each call is a newer version.</summary>
     public ProductChanged Product(string product, int? stock) => new()
     {
@@ -207,14 +212,6 @@ internal sealed class RunningForecasting : IAsyncDisposable
             },
             fits);
     }
-
-    private static Money Pounds(long amount) => new()
-    {
-        Amount = amount * 100,
-        Currency = "GBP",
-        BaseAmount = amount * 100,
-        BaseCurrency = "GBP",
-    };
 }
 
 internal sealed record Forecast(

@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Client;
-using Ecom.Contracts;
 using Ecom.Contracts.Forecasts;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -11,6 +10,7 @@ using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
+using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
@@ -230,7 +230,4 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
     [
         Of(plan, $"{of}Low95"), Of(plan, $"{of}Low80"), Of(plan, of), Of(plan, $"{of}High80"), Of(plan, $"{of}High95"),
     ];
-
-    private static Money Pence(long amount) =>
-        new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" };
 }
