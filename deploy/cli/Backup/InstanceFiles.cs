@@ -1,4 +1,5 @@
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Backup;
 
@@ -26,14 +27,21 @@ internal static class InstanceFiles
     }
 
     /// <summary>Puts them in the place of those that the instance has.</summary>
-    public static void Restore(string folder, InstanceDirectory instance)
+    /// <param name="folder">Where they were saved.</param>
+    /// <param name="instance">The instance.</param>
+    /// <param name="isSameShop">
+    /// Then its accepted keys stay: they are newer, and what was revoked since must not come back.
+    /// </param>
+    public static void Restore(string folder, InstanceDirectory instance, bool isSameShop)
     {
-        foreach (var part in _folders.Select(part => Path.Combine(instance.Root, part)).Where(Directory.Exists))
+        var keys = ApiKeyFile.HashedPath(instance);
+        string[] kept = isSameShop && File.Exists(keys) ? [Path.GetRelativePath(instance.Root, keys)] : [];
+        foreach (var file in _folders.SelectMany(part => Below(instance.Root, part)).Except(kept))
         {
-            Directory.Delete(part, recursive: true);
+            File.Delete(Path.Combine(instance.Root, file));
         }
 
-        foreach (var file in _folders.SelectMany(part => Below(folder, part)))
+        foreach (var file in _folders.SelectMany(part => Below(folder, part)).Except(kept))
         {
             Copy(folder, file, instance.Root);
         }

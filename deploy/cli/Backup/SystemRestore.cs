@@ -70,18 +70,20 @@ internal sealed class SystemRestore(InstanceDirectory instance)
 
         // Up to here nothing of the instance has changed; from here on it takes a moment.
         await database.TakeOverAsync(cancellation);
+        InstanceFiles.Restore(Path.Combine(folder, BackupManifest.Files), instance, IsShopOf(backup));
         secrets?.Restore(instance);
-        InstanceFiles.Restore(Path.Combine(folder, BackupManifest.Files), instance);
         await Leftovers.DeleteAsync(servers, cancellation);
     }
+
+    private bool IsShopOf(BackupManifest backup) =>
+        BackupSecrets.Fingerprint(instance.Secret(ServiceEnvironment.PrivacyKey)) == backup.PrivacyKey;
 
     // Null: the instance has the right key already, or the user does without.
     private async Task<BackupSecrets?> FindSecretsAsync(
         string folder, BackupManifest backup, RestoreOptions options, CancellationToken cancellation)
     {
         var path = options.Secrets ?? BackupSecrets.PathFor(folder);
-        if (options.WithoutSecrets
-            || BackupSecrets.Fingerprint(instance.Secret(ServiceEnvironment.PrivacyKey)) == backup.PrivacyKey)
+        if (options.WithoutSecrets || IsShopOf(backup))
         {
             return null;
         }
