@@ -45,6 +45,11 @@ internal static class ReportTable
             Row(table, "  of these changed since, not taken", report.ChangedSince, null);
         }
 
+        if (report.CancelledSince > 0)
+        {
+            Row(table, "sent before, cancelled now", report.CancelledSince, null);
+        }
+
         var reasons = report.Tally.RejectedEvents.Keys.Union(report.Tally.RejectedLines.Keys);
         foreach (var reason in reasons.Order(StringComparer.Ordinal))
         {

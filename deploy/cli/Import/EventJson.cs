@@ -38,7 +38,7 @@ internal sealed class EventJson(TimeSpan shift)
     /// <param name="write">Writes the members of its properties or traits.</param>
     public PreparedEvent Write(string name, string id, DateTimeOffset at, Actor actor, Action<Utf8JsonWriter> write)
     {
-        id = id.Length <= LongestId ? id : $"{id[..64]}-{HashOf(Encoding.UTF8.GetBytes(id)):x16}";
+        id = MessageId(id);
         _buffer.ResetWrittenCount();
         int begin;
         using (var json = new Utf8JsonWriter(_buffer))
@@ -80,6 +80,10 @@ internal sealed class EventJson(TimeSpan shift)
             Content = HashOf(_buffer.WrittenSpan[begin..]),
         };
     }
+
+    /// <summary>An id that is short enough for ingestion.</summary>
+    public static string MessageId(string id) =>
+        id.Length <= LongestId ? id : $"{id[..64]}-{HashOf(Encoding.UTF8.GetBytes(id)):x16}";
 
     /// <summary>A short hash that is the same in every run.</summary>
     public static ulong HashOf(ReadOnlySpan<byte> bytes)

@@ -36,6 +36,9 @@ internal sealed class History : IDisposable
     /// <summary>Everything but the catalogue, by time; the same files always give the same.</summary>
     public IEnumerable<PreparedEvent> Events => _events.Sorted();
 
+    /// <summary>Not among the events: they matter only for orders that an earlier import sent.</summary>
+    public IReadOnlyList<Cancellation> Cancellations { get; private set; } = [];
+
     /// <summary>Makes events of records.</summary>
     /// <param name="records">All of them, sorted so that those of one order stand together.</param>
     /// <param name="tables">Where they come from; how they are written is decided.</param>
@@ -78,6 +81,7 @@ internal sealed class History : IDisposable
             history.Add(person);
         }
 
+        history.Cancellations = orders.Cancellations;
         return history;
     }
 

@@ -89,6 +89,9 @@ internal sealed record ImportReport
     /// <summary>Orders and refunds that came with another content before; not taken.</summary>
     public int ChangedSince => Tally.ChangedEvents;
 
+    /// <summary>Orders that an earlier import sent and that are cancelled now.</summary>
+    public int CancelledSince { get; init; }
+
     public double EventsPerSecond => Seconds > 0 ? Math.Round(Tally.Events / Seconds) : 0;
 
     public int DuplicateLines => DuplicateLinesInFile + Tally.DuplicateLines;

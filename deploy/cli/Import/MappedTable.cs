@@ -247,7 +247,7 @@ internal sealed class MappedTable
                 return Reject(rows, fault, reject);
             }
 
-            values[at] = Pooled(value);
+            values[at] = field.Target == Targets.Properties ? value.ToString() : Pooled(value);
         }
 
         ref var currency = ref values[_places[Targets.Currency]];
@@ -312,6 +312,11 @@ internal sealed class MappedTable
             }
 
             kind = name is "order" or "refund" ? RecordKind.Orders : kind;
+            if ((kind == RecordKind.Orders || OtherEvents.HasFields(name))
+                && _places.TryGetValue(Targets.Properties, out var properties))
+            {
+                values[properties] = null;
+            }
         }
 
         if (IsSum(values))

@@ -54,6 +54,21 @@ internal sealed class OrderEvents(EventJson json)
         }
     }
 
+    /// <summary>Takes back an order that an earlier export may have had as a sale; null if it has no time.</summary>
+    public Cancellation? Cancel(IReadOnlyList<Record> rows, Actor actor)
+    {
+        // Faults don't count: what came to nothing is left out in any case.
+        if (rows.Time(Targets.Time, new Faults()) is not { } at)
+        {
+            return null;
+        }
+
+        var (source, id) = (rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name, rows[0].Key);
+        return new Cancellation(
+            EventJson.MessageId($"{source}-{id}"),
+            json.Write("Order Cancelled", $"{source}-cancel-{id}", at, actor, to => to.WriteString("order_id", id)));
+    }
+
     // Goods that came back on a document of their own name no order.
     private PreparedEvent WriteReturn(ShopOrder order, IReadOnlyList<Record> rows)
     {
@@ -120,3 +135,8 @@ internal sealed class OrderEvents(EventJson json)
         return [.. ordered.Select(row => new SourceRow(row.Table.Number, row.Line))];
     }
 }
+
+/// <summary>An order that a file has as cancelled.</summary>
+/// <param name="Sale">Message id under which it was sent, if it ever was.</param>
+/// <param name="Event">What takes it back.</param>
+internal sealed record Cancellation(string Sale, PreparedEvent Event);

@@ -5,6 +5,10 @@ internal sealed class OrderIntake(
     People people, Catalogue catalogue, HistoryFigures figures, EventJson json, Action<PreparedEvent> add)
 {
     private readonly OrderReader _reader = new(people, catalogue.Prices);
+    private readonly OrderEvents _events = new(json);
+
+    /// <summary>Orders that were cancelled.</summary>
+    public List<Cancellation> Cancellations { get; } = [];
 
     /// <summary>Takes in the rows with one order number.</summary>
     public void Add(IReadOnlyList<Record> group, Faults faults)
@@ -35,8 +39,7 @@ internal sealed class OrderIntake(
         var state = new OrderState(rows);
         if (state.Status == OrderState.Nothing)
         {
-            people.ActorOf(rows, "");
-            figures.AddUnsold(state.StatedBy!.Value.Word.ToLowerInvariant(), lines);
+            LeaveOut(rows, state, lines);
             return;
         }
 
@@ -49,6 +52,16 @@ internal sealed class OrderIntake(
         }
 
         Read(rows, state, lines, faults);
+    }
+
+    private void LeaveOut(IReadOnlyList<Record> rows, OrderState state, int lines)
+    {
+        var actor = people.ActorOf(rows, $"order-{rows[0].Key}");
+        figures.AddUnsold(state.StatedBy!.Value.Word.ToLowerInvariant(), lines);
+        if (OrderState.AreCancelled(rows) && _events.Cancel(rows, actor) is { } cancellation)
+        {
+            Cancellations.Add(cancellation);
+        }
     }
 
     private void Read(IReadOnlyList<Record> rows, OrderState state, int lines, Faults faults)
@@ -75,7 +88,7 @@ internal sealed class OrderIntake(
         figures.AssumedDiscounts += ReducedPrices.IsAssumed(rows, order) ? 1 : 0;
         catalogue.Sell(order);
         people.Facts.Learn(order.Actor.Customer, rows, order.PlacedAt);
-        foreach (var item in new OrderEvents(json).Of(order, rows))
+        foreach (var item in _events.Of(order, rows))
         {
             add(item);
         }

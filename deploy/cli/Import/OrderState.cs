@@ -21,6 +21,12 @@ internal sealed class OrderState
             "recusado",
         }.Select(ColumnName.Plain));
 
+    // Unlike what is pending or has failed, these never become a sale.
+    private static readonly HashSet<string> _cancelled = new(
+        ("canceled cancelled wc-cancelled void voided storniert storno abgebrochen annulliert annulé annulée cancelado "
+            + "cancelada anulado anulada annullato annullata geannuleerd anulowane anulowano")
+            .Split(' ').Select(ColumnName.Plain));
+
     private readonly bool _isByLine;
 
     public OrderState(IReadOnlyList<Record> rows)
@@ -41,6 +47,10 @@ internal sealed class OrderState
 
     /// <summary>The row that says so, and its word; null if none does.</summary>
     public (Record Row, string Word)? StatedBy { get; }
+
+    /// <summary>Whether the rows of an order that came to nothing say that it was cancelled.</summary>
+    public static bool AreCancelled(IReadOnlyList<Record> rows) =>
+        rows.Any(row => IsCancelled(row) || _cancelled.Contains(ColumnName.Plain(WordOf(row))));
 
     /// <summary>Whether a row is neither goods sold nor goods that came back: postage, or a cancelled line.</summary>
     public bool IsNothing(Record row) =>

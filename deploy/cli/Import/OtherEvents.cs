@@ -18,6 +18,10 @@ internal sealed class OtherEvents(EventJson json, People people)
     private static readonly string[] _ofOneList =
         [Targets.Event, Targets.Time, Targets.Customer, Targets.CustomerKey, Targets.Email, Targets.Visitor];
 
+    /// <summary>Whether a mapping has a field for all that the platform keeps of an event.</summary>
+    public static bool HasFields(string name) =>
+        _aboutProducts.Contains(name) || _lists.Contains(name) || name is "page" or "Products Searched";
+
     /// <summary>Whether two rows of a file are products of the same list, cart or checkout.</summary>
     public static bool AreOneList(Record one, Record other) =>
         one[Targets.Event] is { } name && _lists.Contains(name)
@@ -113,6 +117,7 @@ internal sealed class OtherEvents(EventJson json, People people)
 
             EventJson.Write(to, "rating", row.Number("rating", faults));
             EventJson.Write(to, "position", row.Number("position", faults));
+            CustomProperties.Write(to, row);
         }) with
         {
             Rows =

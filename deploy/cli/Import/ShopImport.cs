@@ -79,6 +79,8 @@ internal sealed class ShopImport(
             history.Rejected.Add(row.Table, row.Line, reason);
         }
 
+        var cancelled = await CancelAsync(history, sentBefore, cancellation);
+        total.Add(cancelled);
         SaveShop(history);
         state.Complete();
         return ImportReport.Of(string.Join(", ", files.Select(Path.GetFileName)), history, shopCurrency) with
@@ -88,6 +90,7 @@ internal sealed class ShopImport(
             UnchangedProducts = state.Products.DuplicateEvents,
             RejectedProducts = state.Products.RejectedEvents,
             Tally = total,
+            CancelledSince = cancelled.AcceptedEvents,
             ResumedBatches = resumed,
             Seconds = watch.Elapsed.TotalSeconds,
         };
@@ -114,6 +117,17 @@ internal sealed class ShopImport(
         }
 
         return total;
+    }
+
+    private async Task<Tally> CancelAsync(History history, SentOrders sentBefore, CancellationToken cancellation)
+    {
+        var tally = new Tally();
+        await _sender.SendEventsAsync(
+            history.Cancellations.Where(one => sentBefore.Knows(one.Sale)).Select(one => one.Event),
+            done: new HashSet<int>(),
+            batch => tally.Add(batch.Tally()),
+            cancellation);
+        return tally;
     }
 
     // A catalogue knows more of a product than an order does: only what came from orders is sent again.

@@ -34,6 +34,9 @@ internal static class Targets
     /// <summary>Yes or no, or when the order or line was cancelled.</summary>
     public const string Cancelled = "cancelled";
 
+    /// <summary>What else is said of a custom event, as a JSON object.</summary>
+    public const string Properties = "properties";
+
     /// <summary>Begins a field that becomes an attribute of the product.</summary>
     public const string Attribute = "attribute.";
 
@@ -47,7 +50,7 @@ internal static class Targets
         "device", "coupon", "brand", "category", "variant", "available", "active", "cardFingerprint", "cardScheme",
         "cardCountry", "billingCountry", "shippingCountry", "billingAddress", "shippingAddress", "terminal",
         "succeeded", "cardBin", "cardFunding", "avsResult", "cvcResult", "threeDsResult", "disputed", "disputeReason",
-        "query", "path", "recommendation",
+        "query", "path", "recommendation", Properties,
     ];
 
     private static readonly HashSet<string> _numbers = new(StringComparer.Ordinal)

@@ -9,6 +9,10 @@ internal sealed class JsonRowReader(IEnumerator<(int Line, JsonElement Item)> it
     private readonly Dictionary<string, int> _places = columns.Index()
         .DistinctBy(column => column.Item).ToDictionary(column => column.Item, column => column.Index);
 
+    // "params.*" holds all that lies inside "params", as a JSON object.
+    private readonly (int Index, string Item)[] _wholes =
+        [.. columns.Index().Where(column => column.Item.EndsWith(".*", StringComparison.Ordinal))];
+
     private IReadOnlyList<Dictionary<string, string>>? _rows;
     private int _next;
 
@@ -33,7 +37,13 @@ internal sealed class JsonRowReader(IEnumerator<(int Line, JsonElement Item)> it
         }
 
         Cells = new string?[columns.Count];
-        foreach (var (path, value) in _rows[_next++])
+        var row = _rows[_next++];
+        foreach (var (place, name) in _wholes)
+        {
+            Cells[place] = Inside(row, name[..^1]);
+        }
+
+        foreach (var (path, value) in row)
         {
             if (_places.TryGetValue(path, out var place))
             {
@@ -45,4 +55,11 @@ internal sealed class JsonRowReader(IEnumerator<(int Line, JsonElement Item)> it
     }
 
     public override void Dispose() => items.Dispose();
+
+    private static string? Inside(Dictionary<string, string> row, string prefix)
+    {
+        var inside = row.Where(cell => cell.Key.StartsWith(prefix, StringComparison.Ordinal))
+            .ToDictionary(cell => cell.Key[prefix.Length..], cell => cell.Value);
+        return inside.Count > 0 ? JsonSerializer.Serialize(inside) : null;
+    }
 }

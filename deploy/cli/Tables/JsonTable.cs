@@ -131,7 +131,8 @@ internal sealed class JsonTable : Table
                 ? lists[0].Value : null;
     }
 
-    private static JsonElement? TryParse(string line)
+    /// <summary>Null if a text is not JSON.</summary>
+    public static JsonElement? TryParse(string line)
     {
         try
         {

@@ -208,6 +208,23 @@ public sealed class KnownExportTests : IDisposable
     }
 
     [Fact]
+    public void A_custom_event_of_Google_Analytics_keeps_its_parameters_however_late_it_comes()
+    {
+        static string Line(string name, int second, string key) => $$$"""
+            {"event_name":"{{{name}}}","event_timestamp":{{{1773220000 + second}}}000000,"user_pseudo_id":"v",
+            "event_params":[{"key":"{{{key}}}","value":{"string_value":"gold"}},
+            {"key":"rating","value":{"int_value":4}}]}
+            """.ReplaceLineEndings("");
+
+        var history = _files.Read([_files.Write("events.json", string.Join('\n', [
+            .. Enumerable.Range(0, 600).Select(second => Line("page_view", second, "title")),
+            Line("plan_chosen", 600, "plan")]))]);
+
+        var properties = Assert.Single(ShopFiles.Events(history, "plan_chosen")).GetProperty("properties");
+        Assert.Equal("""{"quantity":1,"plan":"gold","rating":"4"}""", properties.GetRawText());
+    }
+
+    [Fact]
     public void RetailRocket_has_orders_without_prices()
     {
         var history = _files.Read("""

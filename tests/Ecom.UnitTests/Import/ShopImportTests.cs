@@ -115,6 +115,27 @@ public sealed class ShopImportTests : IDisposable
         Assert.Equal(1, (await ImportAsync(_files.Write("april.csv", Row + "8.00\n"))).ChangedSince);
     }
 
+    [Theory]
+    [InlineData("cancelled", "", 1)]
+    [InlineData("Storniert", "", 1)]
+    [InlineData("completed", "2026-03-20", 1)]
+    [InlineData("pending", "", 0)]
+    [InlineData("failed", "", 0)]
+    public async Task An_order_is_taken_back_if_a_later_export_has_it_as_cancelled(string status, string on, int count)
+    {
+        const string Columns = "Order,Date,Customer,SKU,Quantity,Price,Status,Cancelled at\n";
+        await ImportAsync(_files.Write("march.csv", Columns + "7,2026-03-14,k,MUG,1,5.00,completed,\n"));
+        var later = _files.Write("april.csv", Columns + $"7,2026-03-14,k,MUG,1,5.00,{status},{on}\n"
+            + $"8,2026-03-15,k,MUG,1,5.00,{status},{on}\n");
+
+        var report = await ImportAsync(later);
+
+        Assert.Equal((count, 1 + count), (report.CancelledSince, _server.Received));
+        Assert.Equal(count == 1 ? "Order Cancelled" : "Order Completed", _server.Last.GetProperty("event").GetString());
+        Assert.Equal("7", _server.Last.GetProperty("properties").GetProperty("order_id").GetString());
+        Assert.Equal(0, (await ImportAsync(later)).CancelledSince);
+    }
+
     [Fact]
     public async Task Dates_move_only_when_asked_and_by_whole_weeks()
     {

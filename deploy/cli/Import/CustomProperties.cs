@@ -1,0 +1,46 @@
+using System.Text.Json;
+using Ecom.Cli.Tables;
+
+namespace Ecom.Cli.Import;
+
+/// <summary>What a row says of a custom event besides its fields.</summary>
+internal static class CustomProperties
+{
+    // A field that is stated is written under this name, and takes precedence.
+    private static readonly Dictionary<string, string> _fields = new(StringComparer.Ordinal)
+    {
+        ["product_id"] = Targets.Product,
+        ["category"] = "category",
+        ["query"] = "query",
+        ["path"] = "path",
+        ["recommendation_id"] = "recommendation",
+        ["quantity"] = Targets.Quantity,
+        ["price"] = Targets.Price,
+        ["currency"] = Targets.Price,
+        ["rating"] = "rating",
+        ["position"] = "position",
+    };
+
+    /// <summary>Writes the members of its JSON object; any other text becomes one property.</summary>
+    public static void Write(Utf8JsonWriter to, Record row)
+    {
+        if (row[Targets.Properties] is not { } text)
+        {
+            return;
+        }
+
+        if (JsonTable.TryParse(text) is not { ValueKind: JsonValueKind.Object } stated)
+        {
+            to.WriteString(Targets.Properties, text);
+            return;
+        }
+
+        foreach (var member in stated.EnumerateObject())
+        {
+            if (!_fields.TryGetValue(member.Name, out var field) || row[field] is null)
+            {
+                member.WriteTo(to);
+            }
+        }
+    }
+}
