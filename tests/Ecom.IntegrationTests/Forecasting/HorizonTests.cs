@@ -17,7 +17,8 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
         await shop.SellAsync("tea", days: 56, _ => 10);
         await shop.ForecastAsync("tea", f => f.HistoryDays == 56);
 
-        await SellAsync(shop, (1, 20), (7, 30), (8, 35));
+        // All sales at once: the first one of a new day would start a run of its own.
+        await SellAsync(shop, (1, 20), (7, 30), (8, 35), (15, 60), (21, 80), (22, 9));
         await shop.PassAsync(days: 8);
         await shop.ForecastAllAsync();
         var first = Assert.Single(await ReadWeeksAsync(shop, 1));
@@ -27,7 +28,6 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
         await shop.StockAsync("tea", 0);
         await shop.PassAsync(days: 1);
         await shop.StockAsync("tea", 500);
-        await SellAsync(shop, (15, 60), (21, 80), (22, 9));
         await shop.PassAsync(days: 19);
         await shop.ForecastAllAsync();
 

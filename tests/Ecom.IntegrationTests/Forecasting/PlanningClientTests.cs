@@ -30,9 +30,9 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
         await PlanAsync(ops, read);
 
         // Nothing sells in the next four weeks but one order of 70.
-        await shop.PassAsync(28);
         await shop.PublishAsync(Order("later", "tea", 70, LastDay.AddDays(28)));
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("order_lines where order_id = 'later'") == 1);
+        await shop.PassAsync(28);
         await shop.ForecastAllAsync();
         var all = await Eventually.ReadAsync(
             async () => await read.GetAccuracyAsync("product", days: 60).ToListAsync(), rows => rows.Count > 0);

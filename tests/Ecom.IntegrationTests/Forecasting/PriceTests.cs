@@ -193,13 +193,13 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
     [Fact]
     public async Task Forecasts_are_compared_with_what_came()
     {
-        await Shop.PassAsync(28);
         for (var day = 1; day <= 28; day++)
         {
             await Shop.PublishAsync(Order($"later-{day}", "tea", 7, LastDay.AddDays(day)));
         }
 
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == (_unitsOf.Count * Days) + 28);
+        await Shop.PassAsync(28);
         await Shop.ForecastAllAsync();
         var rows = await Eventually.ReadAsync(
             () => Shop.ReadAsync<JsonElement>("/v1/accuracy?by=product"),

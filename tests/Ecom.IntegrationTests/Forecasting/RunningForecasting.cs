@@ -145,7 +145,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
     {
         await PublishAsync(Product(product, stock));
         await Eventually.BeTrueAsync(async () =>
-            await CountAsync($"products where product_id = '{product}' and stock = {stock}") == 1);
+            await CountAsync($"products where product_id = '{product}' and told_stock = {stock}") == 1);
         await ReviseAsync();
     }
 
