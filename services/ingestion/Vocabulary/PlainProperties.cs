@@ -41,8 +41,14 @@ internal sealed class PlainProperties(PersonalData personal)
 
     private void Add(string name, JsonElement value, int depth, Dictionary<string, string> kept, List<string> left)
     {
-        var own = name[(name.LastIndexOf('.') + 1)..];
-        if (value.ValueKind == JsonValueKind.Object && depth < DeepestName && !PersonalValues.IsPersonal(own))
+        // A sender may have flattened its objects: "address.line1" is as personal as "address".
+        var parts = name.Split('.');
+        var own = parts[^1];
+        if (parts.SkipLast(1).Any(PersonalValues.IsPersonal))
+        {
+            left.Add(name);
+        }
+        else if (value.ValueKind == JsonValueKind.Object && depth < DeepestName && !PersonalValues.IsPersonal(own))
         {
             var inside = new Fields(value, name, new Fault());
             foreach (var inner in inside.Names())

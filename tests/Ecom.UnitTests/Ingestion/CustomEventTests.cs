@@ -68,6 +68,15 @@ public sealed class CustomEventTests
     }
 
     [Fact]
+    public void What_is_personal_stays_out_also_if_the_sender_flattened_it()
+    {
+        var read = Read.Track(
+            "Form Sent", new Dictionary<string, object> { ["address.line1"] = "1 High St", ["plan.level"] = "gold" });
+
+        Assert.Equal(["plan.level"], Read.Message<CustomEvent>(read).Properties.Keys);
+    }
+
+    [Fact]
     public void Properties_are_bounded_and_the_rest_is_named()
     {
         var many = Enumerable.Range(0, 60).ToDictionary(i => $"p{i:00}", object (i) => new string('x', 600));
