@@ -29,13 +29,14 @@ internal static class InstanceFiles
     /// <summary>Puts them in the place of those that the instance has.</summary>
     /// <param name="folder">Where they were saved.</param>
     /// <param name="instance">The instance.</param>
-    /// <param name="isSameShop">
-    /// Then its accepted keys stay: they are newer, and what was revoked since must not come back.
+    /// <param name="savedAt">
+    /// When this shop saved them; null if another one did. Accepted keys that were changed since stay as they are: what
+    /// was revoked must not come back.
     /// </param>
-    public static void Restore(string folder, InstanceDirectory instance, bool isSameShop)
+    public static void Restore(string folder, InstanceDirectory instance, DateTimeOffset? savedAt)
     {
         var keys = ApiKeyFile.HashedPath(instance);
-        string[] kept = isSameShop && File.Exists(keys) ? [Path.GetRelativePath(instance.Root, keys)] : [];
+        string[] kept = File.GetLastWriteTimeUtc(keys) > savedAt ? [Path.GetRelativePath(instance.Root, keys)] : [];
         foreach (var file in _folders.SelectMany(part => Below(instance.Root, part)).Except(kept))
         {
             File.Delete(Path.Combine(instance.Root, file));

@@ -70,7 +70,8 @@ internal sealed class SystemRestore(InstanceDirectory instance)
 
         // Up to here nothing of the instance has changed; from here on it takes a moment.
         await database.TakeOverAsync(cancellation);
-        InstanceFiles.Restore(Path.Combine(folder, BackupManifest.Files), instance, IsShopOf(backup));
+        InstanceFiles.Restore(
+            Path.Combine(folder, BackupManifest.Files), instance, IsShopOf(backup) ? backup.TakenAt : null);
         secrets?.Restore(instance);
         await Leftovers.DeleteAsync(servers, cancellation);
     }

@@ -12,9 +12,10 @@ public sealed class InstanceFilesTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Theory]
-    [InlineData(true, "today")]
-    [InlineData(false, "monday")]
-    public void Only_the_same_shop_keeps_its_keys(bool isSameShop, string keys)
+    [InlineData(-1, "today")]
+    [InlineData(1, "monday")]
+    [InlineData(null, "monday")]
+    public void Keys_stay_only_if_the_same_shop_changed_them_after_the_backup(int? savedInDays, string keys)
     {
         var instance = new InstanceDirectory(Path.Combine(_folder, "instance"));
         var backup = Path.Combine(_folder, "backup");
@@ -25,7 +26,7 @@ public sealed class InstanceFilesTests : IDisposable
         instance.WritePrivate("config/shop.json", "today");
         var model = instance.WritePrivate("storage/training/model", "today");
 
-        InstanceFiles.Restore(backup, instance, isSameShop);
+        InstanceFiles.Restore(backup, instance, savedInDays is { } days ? DateTimeOffset.UtcNow.AddDays(days) : null);
 
         Assert.Equal(keys, File.ReadAllText(ApiKeyFile.HashedPath(instance)));
         Assert.Equal("monday", File.ReadAllText(shop));
