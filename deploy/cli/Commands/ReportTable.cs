@@ -34,6 +34,11 @@ internal static class ReportTable
     private static void AddEvents(Table table, ImportReport report)
     {
         Row(table, "accepted", report.Tally.AcceptedEvents, report.Tally.AcceptedLines);
+        if (report.CancelledSince > 0)
+        {
+            Row(table, "  of these cancel an order sent before", report.CancelledSince, null);
+        }
+
         if (report.Lines > 0)
         {
             Row(table, "duplicate within the file", null, report.DuplicateLinesInFile);
@@ -43,11 +48,6 @@ internal static class ReportTable
         if (report.ChangedSince > 0)
         {
             Row(table, "  of these changed since, not taken", report.ChangedSince, null);
-        }
-
-        if (report.CancelledSince > 0)
-        {
-            Row(table, "sent before, cancelled now", report.CancelledSince, null);
         }
 
         var reasons = report.Tally.RejectedEvents.Keys.Union(report.Tally.RejectedLines.Keys);

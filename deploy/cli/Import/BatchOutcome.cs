@@ -11,8 +11,7 @@ internal static partial class BatchOutcome
         var tally = batch.Tally();
         var duplicates = batch.Verdicts.Where(one => one.Verdict.Status == Verdict.Duplicate).ToArray();
         tally.ChangedEvents = duplicates.Count(one => sentBefore.HasChanged(one.Event));
-        sentBefore.Add(batch.Verdicts.Where(one => one.Verdict.Status != Verdict.Rejected)
-            .Where(one => one.Event.Lines > 0 || one.Event.Id.Contains(OrderEvents.Refund, StringComparison.Ordinal))
+        sentBefore.Add(batch.Verdicts.Where(one => one.Verdict.Status != Verdict.Rejected && one.Event.IsOfOrder)
             .Select(one => (one.Event.Id, one.Event.Content)));
         return tally;
     }

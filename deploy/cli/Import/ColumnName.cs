@@ -8,8 +8,9 @@ internal static class ColumnName
     /// <summary>Letters and digits in lower case, without accents; the whole text if it has none.</summary>
     public static string Plain(string name)
     {
-        // "Discount %" is not "Discount".
-        var letters = PlainLetters.Of(name.Replace("%", "percent", StringComparison.Ordinal));
+        // "Discount %" is not "Discount", nor "params.*" the column "params".
+        var letters = PlainLetters.Of(
+            name.Replace("%", "percent", StringComparison.Ordinal).Replace(".*", "all", StringComparison.Ordinal));
         return letters.Length > 0 ? letters : name.Trim();
     }
 

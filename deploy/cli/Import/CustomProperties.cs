@@ -21,17 +21,17 @@ internal static class CustomProperties
         ["position"] = "position",
     };
 
-    /// <summary>Writes the members of its JSON object; any other text becomes one property.</summary>
-    public static void Write(Utf8JsonWriter to, Record row)
+    /// <summary>Writes the members of its JSON object.</summary>
+    public static void Write(Utf8JsonWriter to, Record row, Faults faults)
     {
         if (row[Targets.Properties] is not { } text)
         {
             return;
         }
 
-        if (JsonTable.TryParse(text) is not { ValueKind: JsonValueKind.Object } stated)
+        if (JsonTable.TryParse(WholeLetters.OfJson(text)) is not { ValueKind: JsonValueKind.Object } stated)
         {
-            to.WriteString(Targets.Properties, text);
+            faults.Add(row, "the properties are not a JSON object");
             return;
         }
 

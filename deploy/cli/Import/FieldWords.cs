@@ -33,11 +33,13 @@ internal sealed class FieldWords
     /// <summary>What a word means; the word itself if the mapping does not say.</summary>
     public string? MeaningOf(string word)
     {
-        // "[8] Cancelled" and "8 - Cancelled" have the number of the status before its name.
         var meaning = _words.GetValueOrDefault(PlainWord(word))
-            ?? _words.GetValueOrDefault(PlainWord(word.TrimStart(_numbering))) ?? _words.GetValueOrDefault("*") ?? word;
+            ?? _words.GetValueOrDefault(PlainWord(Unnumbered(word))) ?? _words.GetValueOrDefault("*") ?? word;
         return meaning.Length == 0 ? null : meaning;
     }
+
+    /// <summary>"[8] Cancelled" and "8 - Cancelled" have the number of the status before its name.</summary>
+    public static string Unnumbered(string word) => word.TrimStart(_numbering);
 
     // "Partially refunded" and "partially_refunded" are one word, 1 and -1 are two.
     private static string PlainWord(string word) =>

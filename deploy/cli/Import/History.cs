@@ -130,7 +130,9 @@ internal sealed class History : IDisposable
 
     private void AddOther(OtherEvents others, IReadOnlyList<Record> group, Faults faults)
     {
-        foreach (var (name, item) in others.Of(group, faults))
+        // What is sent in part could not be corrected: it would come again as a duplicate.
+        var events = others.Of(group, faults);
+        foreach (var (name, item) in faults.Found.Count == 0 ? events : [])
         {
             Add(item);
             if (name is not null)

@@ -205,7 +205,8 @@ internal sealed class MappedTable
 
         int[] columns = UnpackedReader.IsSpread(packed)
             ? [.. _header.Index().Where(column => ColumnName.Plain(column.Item).StartsWith(
-                ColumnName.Plain(packed.In.Names[0]), StringComparison.Ordinal)).Select(column => column.Index)]
+                ColumnName.Plain(packed.In.Names[0].TrimEnd('*')), StringComparison.Ordinal))
+                .Select(column => column.Index)]
             : [.. packed.In.Names.Select(name => Array.FindIndex(
                 _header, column => ColumnName.Plain(column) == ColumnName.Plain(name)))];
         return columns.Length > 0 && !columns.Contains(-1)

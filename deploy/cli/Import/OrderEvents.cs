@@ -8,9 +8,6 @@ internal sealed class OrderEvents(EventJson json)
     /// <summary>Stands for goods of which a file states the price and nothing else.</summary>
     public const string UnnamedGoods = "unnamed-goods";
 
-    /// <summary>Stands in the message id of money that was paid back.</summary>
-    public const string Refund = "-refund-";
-
     /// <summary>The events of an order; none if nothing was sold and nothing came back.</summary>
     public IEnumerable<PreparedEvent> Of(ShopOrder order, IReadOnlyList<Record> rows)
     {
@@ -36,7 +33,7 @@ internal sealed class OrderEvents(EventJson json)
         // Of an order that came in another file, ingestion knows what it was.
         if ((order.IsSold && order.PaidBack is not null) || order is { IsOfOrder: true, Returned.Count: 0 })
         {
-            var (id, at) = ($"{order.Source}{Refund}{order.Id}", order.RefundedAt ?? order.PlacedAt);
+            var (id, at) = ($"{order.Source}-refund-{order.Id}", order.RefundedAt ?? order.PlacedAt);
             yield return json.Write("Order Refunded", id, at, order.Actor, to =>
             {
                 to.WriteString("refund_id", $"{order.Id}-refund");

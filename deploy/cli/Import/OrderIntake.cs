@@ -90,7 +90,7 @@ internal sealed class OrderIntake(
         people.Facts.Learn(order.Actor.Customer, rows, order.PlacedAt);
         foreach (var item in _events.Of(order, rows))
         {
-            add(item);
+            add(item with { IsOfOrder = true });
         }
 
         if (payment is not null)

@@ -23,8 +23,8 @@ internal sealed class OrderState
 
     // Unlike what is pending or has failed, these never become a sale.
     private static readonly HashSet<string> _cancelled = new(
-        ("canceled cancelled wc-cancelled void voided storniert storno abgebrochen annulliert annulé annulée cancelado "
-            + "cancelada anulado anulada annullato annullata geannuleerd anulowane anulowano")
+        ("cancel canceled cancelled wc-cancelled void voided storniert storno abgebrochen annulliert annulé annulée "
+            + "cancelado cancelada anulado anulada annullato annullata geannuleerd anulowane anulowano")
             .Split(' ').Select(ColumnName.Plain));
 
     private readonly bool _isByLine;
@@ -48,9 +48,14 @@ internal sealed class OrderState
     /// <summary>The row that says so, and its word; null if none does.</summary>
     public (Record Row, string Word)? StatedBy { get; }
 
-    /// <summary>Whether the rows of an order that came to nothing say that it was cancelled.</summary>
-    public static bool AreCancelled(IReadOnlyList<Record> rows) =>
-        rows.Any(row => IsCancelled(row) || _cancelled.Contains(ColumnName.Plain(WordOf(row))));
+    /// <summary>Whether a whole order was cancelled, not just a line, a credit note or an offer.</summary>
+    public static bool AreCancelled(IReadOnlyList<Record> rows)
+    {
+        var stating = rows.Where(row => row[Targets.Type] is not (Refund or Nothing)
+            && (IsCancelled(row) || StatusOf(row) is not null)).ToArray();
+        return stating.Length > 0 && Array.TrueForAll(stating, row => IsCancelled(row)
+            || _cancelled.Contains(ColumnName.Plain(FieldWords.Unnumbered(WordOf(row)))));
+    }
 
     /// <summary>Whether a row is neither goods sold nor goods that came back: postage, or a cancelled line.</summary>
     public bool IsNothing(Record row) =>

@@ -117,7 +117,7 @@ internal sealed class OtherEvents(EventJson json, People people)
 
             EventJson.Write(to, "rating", row.Number("rating", faults));
             EventJson.Write(to, "position", row.Number("position", faults));
-            CustomProperties.Write(to, row);
+            CustomProperties.Write(to, row, faults);
         }) with
         {
             Rows =

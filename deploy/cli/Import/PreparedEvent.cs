@@ -13,6 +13,9 @@ internal sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
     /// <summary>Hash of what it says: another one under the same id means that the file was changed.</summary>
     public ulong Content { get; init; }
 
+    /// <summary>Whether it is an order or a refund, which a later export may state differently.</summary>
+    public bool IsOfOrder { get; init; }
+
     /// <summary>The rows that it was made of: first those of its products, in their order.</summary>
     public IReadOnlyList<SourceRow> Rows { get; init; } = [];
 
@@ -31,6 +34,7 @@ internal sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
         to.Write(item.Id);
         to.Write(item.At.UtcTicks);
         to.Write(item.Content);
+        to.Write(item.IsOfOrder);
         to.Write(item.Rows.Count);
         foreach (var row in item.Rows)
         {
@@ -47,6 +51,7 @@ internal sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
             Id = from.ReadString(),
             At = new DateTimeOffset(from.ReadInt64(), TimeSpan.Zero),
             Content = from.ReadUInt64(),
+            IsOfOrder = from.ReadBoolean(),
             Rows = ReadRows(from),
         };
     }

@@ -67,7 +67,8 @@ internal sealed class JsonTable : Table
     }
 
     // A line that is not JSON is not an object either: it stays a row without fields, to be rejected by itself.
-    private IEnumerable<(int Line, JsonElement Item)> Objects() => _isByLine ? ObjectsByLine() : ObjectsOfArray();
+    private IEnumerable<(int Line, JsonElement Item)> Objects() =>
+        (_isByLine ? ObjectsByLine() : ObjectsOfArray()).Select(one => (one.Line, WholeLetters.Of(one.Item)));
 
     private IEnumerable<(int Line, JsonElement Item)> ObjectsByLine()
     {

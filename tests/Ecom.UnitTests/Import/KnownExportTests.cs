@@ -225,6 +225,20 @@ public sealed class KnownExportTests : IDisposable
     }
 
     [Fact]
+    public void Half_an_emoji_harms_nothing_and_a_faulty_event_is_not_sent_in_part()
+    {
+        var history = _files.Read([_files.Write("events.json", """
+            {"event_name":"search","event_timestamp":1773220000000000,"user_id":"u","event_params":{"search_term":
+            "\ud83d\ude00 \\ud83d \ud83d"}}
+            {"event_name":"view_item","event_timestamp":1773220001000000,"user_id":"u","item_id":"A","price":"dear"}
+            """.Replace(":\n", ":", StringComparison.Ordinal))]);
+
+        var sent = Assert.Single(ShopFiles.Events(history));
+        Assert.Equal("\ud83d\ude00 \\ud83d \ufffd", sent.GetProperty("properties").GetProperty("query").GetString());
+        Assert.Equal(1, history.Rejected.Count);
+    }
+
+    [Fact]
     public void RetailRocket_has_orders_without_prices()
     {
         var history = _files.Read("""

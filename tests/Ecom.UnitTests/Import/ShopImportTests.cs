@@ -117,7 +117,7 @@ public sealed class ShopImportTests : IDisposable
 
     [Theory]
     [InlineData("cancelled", "", 1)]
-    [InlineData("Storniert", "", 1)]
+    [InlineData("8 - Storniert", "", 1)]
     [InlineData("completed", "2026-03-20", 1)]
     [InlineData("pending", "", 0)]
     [InlineData("failed", "", 0)]
@@ -134,6 +134,26 @@ public sealed class ShopImportTests : IDisposable
         Assert.Equal(count == 1 ? "Order Cancelled" : "Order Completed", _server.Last.GetProperty("event").GetString());
         Assert.Equal("7", _server.Last.GetProperty("properties").GetProperty("order_id").GetString());
         Assert.Equal(0, (await ImportAsync(later)).CancelledSince);
+    }
+
+    [Theory]
+    [InlineData("7,2026-03-14,k,MUG,1,5.00,void,Credit note\n")]
+    [InlineData("7,2026-03-14,k,MUG,1,5.00,cancelled,\n7,2026-03-14,k,TEE,1,5.00,on hold,\n")]
+    public async Task A_cancelled_line_or_credit_note_does_not_cancel_its_order(string rows)
+    {
+        const string Columns = "Order,Date,Customer,SKU,Quantity,Price,Status,Type\n";
+        await ImportAsync(_files.Write("march.csv", Columns + "7,2026-03-14,k,MUG,1,5.00,completed,\n"));
+
+        Assert.Equal(0, (await ImportAsync(_files.Write("april.csv", Columns + rows))).CancelledSince);
+    }
+
+    [Fact]
+    public async Task An_order_without_lines_is_cancelled_too()
+    {
+        const string Row = "Order,Date,Customer,Total,Status\n7,2026-03-14,k,5.00,";
+        await ImportAsync(_files.Write("march.csv", Row + "completed\n"));
+
+        Assert.Equal(1, (await ImportAsync(_files.Write("april.csv", Row + "canceled\n"))).CancelledSince);
     }
 
     [Fact]
