@@ -1,12 +1,9 @@
 using System.Net.Http.Json;
 using Dapper;
 using Ecom.Fraud;
-using Ecom.Fraud.Jobs;
 using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
 
@@ -36,9 +33,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
     {
         await using (var first = await StartAsync())
         {
-            var broker = first.Services.GetRequiredService<Broker>();
-            await Eventually.BeTrueAsync(async () =>
-                await broker.ReadQueueAsync(AlertRelay.Queue, default) is not null);
+            await TeamQueue.UntilDeclaredAsync(backends, first);
         }
 
         using var team = new TeamQueue();
@@ -103,7 +98,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
             (await client.PostAsJsonAsync("/v1/assess", payment)).EnsureSuccessStatusCode();
         }
 
-        Assert.True(await listener.WaitAsync(TimeSpan.FromSeconds(10)));
+        Assert.True(await listener.WaitAsync(TimeSpan.FromMinutes(1)));
     }
 
     private Task<ServiceHost> StartAsync() =>

@@ -51,6 +51,7 @@ public class FraudFixture : IAsyncLifetime
         };
         First = await StartAsync(configuration);
         Second = await StartAsync(configuration);
+        await TeamQueue.UntilDeclaredAsync(_backends, First);
     }
 
     public async Task DisposeAsync()

@@ -20,10 +20,7 @@ public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<Fr
     [Fact]
     public async Task It_handles_each_version_once_tries_again_and_leaves_what_is_broken_to_the_dead_letters()
     {
-        var queues = fixture.First.Services.GetRequiredService<Broker>();
-        await Eventually.BeTrueAsync(async () =>
-            await queues.ReadQueueAsync(AlertConsumer.Queue, default) is not null);
-        await using var channel = await queues.OpenChannelAsync(default);
+        await using var channel = await fixture.First.Services.GetRequiredService<Broker>().OpenChannelAsync(default);
         await channel.BasicPublishAsync("", AlertConsumer.Queue, mandatory: true, "not json"u8.ToArray());
         using var client = fixture.First.CreateClient(Scopes.Fraud);
         for (var i = 1; i <= 5; i++)

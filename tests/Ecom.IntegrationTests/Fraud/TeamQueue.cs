@@ -2,8 +2,9 @@ using System.Text.Json;
 using Ecom.Fraud.Jobs;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using RabbitMQ.Client.Exceptions;
 
 namespace Ecom.IntegrationTests.Fraud;
 
@@ -15,6 +16,17 @@ internal sealed class TeamQueue : IDisposable
 {
     private readonly List<QueuedEvent> _taken = [];
     private readonly SemaphoreSlim _taking = new(1, 1);
+
+    /// <summary>Waits until a service that has just started has declared the queue.</summary>
+    /// <remarks>
+    /// The broker shows a quorum queue before it runs, and closes the connection of whoever reads it then. The service
+    /// binds it only once it runs.
+    /// </remarks>
+    public static Task UntilDeclaredAsync(Backends backends, ServiceHost host)
+    {
+        var broker = new Uri(host.Services.GetRequiredService<IConfiguration>().GetConnectionString("RabbitMq")!);
+        return Eventually.BeTrueAsync(() => backends.IsBoundAsync(broker, AlertRelay.Exchange, AlertRelay.Queue));
+    }
 
     /// <summary>All that was ever there, in its order.</summary>
     /// <param name="host">Any replica that lives.</param>
@@ -33,10 +45,6 @@ internal sealed class TeamQueue : IDisposable
                     JsonSerializer.Deserialize<JsonElement>(got.Body.Span)));
                 await channel.BasicAckAsync(got.DeliveryTag, multiple: false);
             }
-        }
-        catch (OperationInterruptedException missing) when (missing.ShutdownReason?.ReplyCode == 404)
-        {
-            // A service that has just started has not declared it yet.
         }
         finally
         {

@@ -41,6 +41,7 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
         var alerts = (await client.GetFromJsonAsync<JsonNode>("/v1/alerts"))!["items"]!.AsArray();
         Assert.Equal([open, dismissed], alerts.Select(alert => (Guid)alert!["raised"]!["alertId"]!));
         Assert.Equal([null, "false_positive"], alerts.Select(alert => (string?)alert!["outcome"]));
+        await TeamQueue.UntilDeclaredAsync(backends, fraud);
         using var team = new TeamQueue();
         var queued = await Eventually.ReadAsync(() => team.ReadAsync(fraud), found => found.Count > 0);
         Assert.Equal(open, Assert.Single(queued).AlertId);

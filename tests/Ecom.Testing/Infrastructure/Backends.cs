@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text;
@@ -126,6 +127,15 @@ public sealed class Backends : IAsyncLifetime
     {
         using var client = ManagementClient();
         return await LentVirtualHost.TakeAsync(service, client, CreateVirtualHostAsync);
+    }
+
+    /// <summary>Whether a queue of a virtual host exists and is bound to an exchange.</summary>
+    public async Task<bool> IsBoundAsync(Uri virtualHost, string exchange, string queue)
+    {
+        using var client = ManagementClient();
+        using var answer = await client.GetAsync($"api/bindings{virtualHost.AbsolutePath}/e/{exchange}/q/{queue}");
+        return answer.StatusCode != HttpStatusCode.NotFound
+            && await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<object[]>() is [_, ..];
     }
 
     /// <summary>A broker that only this class uses, and that it may stop and start.</summary>
