@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.ServiceDefaults.Storage;
@@ -80,13 +81,22 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
     [Fact]
     public async Task One_statement_renews_all_leases()
     {
-        await using var first = await _leases.TryAcquireAsync("first", _short, default);
-        await using var second = await _leases.TryAcquireAsync("second", _short, default);
+        // Held for 15 seconds and renewed every 6. As if taken 9 seconds ago, they outlast the wait only if renewed.
+        var duration = 3 * _short;
+        await using var first = await _leases.TryAcquireAsync("first", duration, default);
+        await using var second = await _leases.TryAcquireAsync("second", duration, default);
+        var earlier = Stopwatch.GetTimestamp() - (9 * Stopwatch.Frequency);
+        first!.Extend(earlier);
+        second!.Extend(earlier);
+        await _leases.RenewAsync(duration);
+        var renewed = await ReadAsync<DateTime>("max(expires_at)");
 
         await Task.Delay(_short);
 
+        // The next renewal comes by itself.
+        await Eventually.ReadAsync(() => ReadAsync<DateTime>("min(expires_at)"), expires => expires > renewed);
         Assert.Null(await Replica().TryAcquireAsync("first", _short, default));
-        Assert.Equal((true, true), (first!.IsHeld, second!.IsHeld));
+        Assert.Equal((true, true), (first.IsHeld, second.IsHeld));
         Assert.Equal(1, await ReadAsync<long>("count(distinct expires_at)"));
     }
 
