@@ -55,14 +55,17 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
             });
         _database = await backends.CreateDatabaseAsync("fraud");
         _server = await backends.StartOwnRedisAsync();
-        _redis = await ConnectionMultiplexer.ConnectAsync(_server.Configuration + ",allowAdmin=true");
+
+        // Without Redis at its start, the service would replace the first generation. It still reconnects quickly.
+        var redis = _server.Configuration + ",connectRetry=60,asyncTimeout=60000";
+        _redis = await ConnectionMultiplexer.ConnectAsync(redis + ",allowAdmin=true");
         _fraud = await ServiceHost.StartAsync(
             builder => builder.AddFraud(),
             app => app.MapFraud(),
             new Dictionary<string, string?>
             {
                 ["ConnectionStrings:Postgres"] = _database.ConnectionString,
-                ["ConnectionStrings:Redis"] = _server.Configuration + ",connectTimeout=1000,asyncTimeout=60000",
+                ["ConnectionStrings:Redis"] = redis + ",connectTimeout=1000",
                 ["ConnectionStrings:RabbitMq"] = broker,
                 ["Services:Ingestion"] = _ingestion.Address.ToString(),
             });
