@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net.Http.Json;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
@@ -114,8 +115,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     [Fact]
     public async Task What_Redis_had_not_written_when_it_died_is_counted_again_in_place()
     {
-        await PositionAsync();
-        var file = _server.ReadFiles();
+        var file = await FilesWithPositionAsync();
         await RememberAsync();
         var before = await StatesAsync(1);
         await _server.StopAsync();
@@ -133,8 +133,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         var random = new Random(1);
         foreach (var (round, keepsPosition) in new[] { true, true, false }.Index())
         {
-            await PositionAsync();
-            var withPosition = _server.ReadFiles();
+            var withPosition = await FilesWithPositionAsync();
             await RememberAsync(round);
             var before = await StatesAsync(1);
             await _server.KillAsync();
@@ -270,14 +269,18 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await Eventually.ReadAsync(() => Task.FromResult(_consumed.Count), count => count == first + 12);
     }
 
-    // Returns when Redis is given a further one.
-    private async Task PositionAsync()
+    // With a further one. Redis answers before it writes while the disk is busy with the second before.
+    private async Task<Dictionary<string, byte[]>> FilesWithPositionAsync()
     {
         var last = await ScalarAsync("select last_value from positions");
-        await Eventually.ReadAsync(
+        var noted = await Eventually.ReadAsync(
             async () => (string?)await _redis.GetDatabase().StringGetAsync("fraud:g1:position"),
             position => position is not null
                 && long.Parse(position.Split(' ')[0], CultureInfo.InvariantCulture) > last);
+        return await Eventually.ReadAsync(
+            () => Task.FromResult(_server.ReadFiles()),
+            files => files.Values.Any(
+                bytes => Encoding.Latin1.GetString(bytes).Contains(noted!, StringComparison.Ordinal)));
     }
 
     private async Task<bool> IsWholeAsync() =>
