@@ -154,8 +154,13 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         await Task.Delay(TimeSpan.FromSeconds(1));
         Assert.NotNull(await DeliveryAsync(webhook));
 
-        _clock.Now += TimeSpan.FromDays(2);
-        await Eventually.BeTrueAsync(async () => await DeliveryAsync(webhook) is null);
+        // The clock goes on, by less than a day in all: a pruning that ends only now puts the next off by an hour.
+        _clock.Now += TimeSpan.FromDays(1);
+        await Eventually.BeTrueAsync(async () =>
+        {
+            _clock.Now += TimeSpan.FromMinutes(3);
+            return await DeliveryAsync(webhook) is null;
+        });
     }
 
     private static long SecondsOf(Received one) => long.Parse(
