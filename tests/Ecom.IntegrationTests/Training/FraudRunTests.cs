@@ -26,7 +26,8 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         minimumFrauds = 8,
     };
 
-    private static readonly DateTimeOffset _start = TimeProvider.System.GetUtcNow().AddDays(-Days);
+    // Nights and weekends are features: from the start of a week on, the same payments have them on every date.
+    private static readonly DateTimeOffset _start = StartOfWeek(TimeProvider.System.GetUtcNow().AddDays(-Days));
 
     private DecisionStore Decisions => fraud.First.Services.GetRequiredService<DecisionStore>();
 
@@ -46,7 +47,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         Assert.Equal(Days * ADay, version.GetProperty("dataSet").GetProperty("rows").GetInt64());
         Assert.True(version.GetProperty("metrics").GetProperty("ap").GetDouble() > 0.95);
 
-        // Hours and weekdays tell nothing either, but by chance fit a line better on some dates than on others.
+        // Hours and weekdays tell nothing either, but a line may fit them by chance.
         foreach (var baseline in new[] { "rules", "fraud-logistic" })
         {
             var ap = version.GetProperty("baselines").GetProperty(baseline).GetProperty("ap").GetDouble();
@@ -104,7 +105,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         {
             var payment = Payment(at);
             await Decisions.DecideAsync(payment, Arrival.Request, CancellationToken.None);
-            if (IsFraud(at) && payment.AttemptedAt.AddDays(3) < TimeProvider.System.GetUtcNow())
+            if (IsFraud(at) && payment.AttemptedAt.AddDays(3) <= _start.AddDays(Days))
             {
                 await labels.RecordAsync(
                     new NewLabel(
@@ -129,6 +130,9 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
             Amount = new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" },
         };
     }
+
+    private static DateTimeOffset StartOfWeek(DateTimeOffset at) =>
+        new(at.UtcTicks - (at.UtcTicks % (7 * TimeSpan.TicksPerDay)), TimeSpan.Zero);
 
     private static long AmountOf(int at) => 1_000 + (at * 7_919L % 29_000);
 
