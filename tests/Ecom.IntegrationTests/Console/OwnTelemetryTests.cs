@@ -43,16 +43,20 @@ public sealed class OwnTelemetryTests(Backends backends) : IClassFixture<Backend
         await Task.Delay(TimeSpan.FromSeconds(1));
 
         Assert.Equal(["GET /v1/traces"], await RequestsAsync(database, address));
-        Assert.Empty(await ReadAsync(
-            database, "select name from spans where attributes::text like '%into ' || 'spans%'"));
+
+        // Other tests of the process fill tables of spans by hand, in databases of their own.
+        const string Statements = "select name from spans where attributes ->> 'db.namespace' = current_database()";
+        Assert.NotEmpty(await ReadAsync(database, Statements));
+        Assert.Empty(await ReadAsync(database, Statements + " and attributes::text like '%into ' || 'spans%'"));
     }
 
-    // Other hosts of the test process make spans too: the port tells whose they are.
+    // Other hosts of the test process make spans too: address and port tell whose they are.
     private static Task<List<string>> RequestsAsync(TestDatabase database, Uri address) => ReadAsync(
         database,
         $"""
         select name from spans
         where scope = 'Microsoft.AspNetCore' and attributes ->> 'server.port' = '{address.Port}'
+          and attributes ->> 'server.address' = '{address.Host}'
         """);
 
     private static async Task<List<string>> ReadAsync(TestDatabase database, string sql)
