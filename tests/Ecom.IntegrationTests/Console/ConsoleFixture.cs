@@ -1,6 +1,8 @@
 using Ecom.Console;
+using Ecom.Console.Live;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Console;
@@ -24,7 +26,13 @@ public sealed class ConsoleFixture : IAsyncLifetime
 
     /// <summary>Starts another console on the same database.</summary>
     public Task<ServiceHost> StartAsync(IReadOnlyDictionary<string, string?> configuration) => ServiceHost.StartAsync(
-        builder => builder.AddConsole(),
+        builder =>
+        {
+            builder.AddConsole();
+
+            // A page leaves out, without a word, each part that a service does not give within five seconds.
+            builder.Services.AddHttpClient<ServiceSource>(http => http.Timeout = TimeSpan.FromMinutes(1));
+        },
         app => app.MapConsole(),
         new Dictionary<string, string?>(configuration)
         {
