@@ -18,7 +18,11 @@ public sealed class IngestionTraceTests(ConsoleFixture console, IngestionFixture
             ("OTEL_EXPORTER_OTLP_ENDPOINT", console.Host.Address.ToString()),
             ("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf"),
             ("OTEL_EXPORTER_OTLP_HEADERS", $"X-Api-Key={ServiceHost.KeyOf(Scopes.Ingest)}"),
-            ("OTEL_BSP_SCHEDULE_DELAY", "100"));
+            ("OTEL_BSP_SCHEDULE_DELAY", "100"),
+
+            // The exporter gets the spans of all tests of the process, and drops what is too much or too late.
+            ("OTEL_BSP_MAX_QUEUE_SIZE", "50000"),
+            ("OTEL_EXPORTER_OTLP_TIMEOUT", "60000"));
         await using var closingDatabase = database;
         await using var closingService = service;
 

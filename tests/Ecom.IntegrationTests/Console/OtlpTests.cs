@@ -94,7 +94,11 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         string traceId;
         using (Exporting("ecom-shop"))
         using (var logging = LoggerFactory.Create(logger => logger.AddOpenTelemetry(
-            telemetry => telemetry.AddOtlpExporter((otlp, _) => Configure(otlp, "v1/logs")))))
+            telemetry => telemetry.AddOtlpExporter((otlp, processor) =>
+            {
+                Configure(otlp, "v1/logs");
+                processor.ExportProcessorType = ExportProcessorType.Simple;
+            }))))
         {
             using var request = _shop.StartActivity("request")!;
             traceId = request.TraceId.ToHexString();
@@ -269,17 +273,18 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         Assert.Equal(HttpStatusCode.BadRequest, limit.StatusCode);
     }
 
-    private TracerProvider Exporting(string service) => Sdk.CreateTracerProviderBuilder()
+    private FlushedAtEnd Exporting(string service) => new(Sdk.CreateTracerProviderBuilder()
         .SetSampler(new AlwaysOnSampler())
         .ConfigureResource(resource => resource.AddService(service))
         .AddSource(_shop.Name)
         .AddOtlpExporter(otlp => Configure(otlp, "v1/traces"))
-        .Build();
+        .Build());
 
     private void Configure(OtlpExporterOptions otlp, string path)
     {
         otlp.Endpoint = new Uri(console.Host.Address, path);
         otlp.Protocol = OtlpExportProtocol.HttpProtobuf;
+        otlp.TimeoutMilliseconds = 60_000;
         otlp.Headers = $"x-api-key={ServiceHost.KeyOf(Scopes.Ops)}";
     }
 
@@ -366,4 +371,14 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     }
 
     private static string NewId() => Guid.NewGuid().ToString("N");
+
+    // A provider that is disposed gives its last export five seconds, and then breaks it off.
+    private sealed class FlushedAtEnd(TracerProvider provider) : IDisposable
+    {
+        public void Dispose()
+        {
+            provider.ForceFlush();
+            provider.Dispose();
+        }
+    }
 }

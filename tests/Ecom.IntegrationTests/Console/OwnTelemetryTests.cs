@@ -31,6 +31,10 @@ public sealed class OwnTelemetryTests(Backends backends) : IClassFixture<Backend
                 ["OTEL_EXPORTER_OTLP_HEADERS"] = $"X-Api-Key={ServiceHost.KeyOf(Scopes.Ingest)}",
                 ["OTEL_BSP_SCHEDULE_DELAY"] = "100",
 
+                // The exporter gets the spans of all tests of the process, and drops what is too much or too late.
+                ["OTEL_BSP_MAX_QUEUE_SIZE"] = "50000",
+                ["OTEL_EXPORTER_OTLP_TIMEOUT"] = "60000",
+
                 // A slow page is traced, and on a busy machine the first one is slow.
                 ["Telemetry:SlowRequest"] = "00:01:00",
             },
