@@ -177,7 +177,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     {
         using var client = console.Host.CreateClient(Scopes.Ingest);
         using var ops = console.Host.CreateClient(Scopes.Ops);
-        var (old, oldId) = NewExport(DateTimeOffset.UtcNow.AddDays(-3));
+        var (old, oldId) = NewExport(DateTimeOffset.UtcNow.AddDays(-2));
         await PostAsync(client, "/v1/traces", old.ToByteArray());
         await ReadTraceAsync(ops, oldId, spans: 1);
 
