@@ -76,14 +76,15 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
         var database = await ingestion.CreateDatabaseAsync();
         await using var alone = await StartAsync(database);
         Assert.Equal("accepted", await alone.StatusAsync("a"));
-        var role = new NpgsqlConnectionStringBuilder(database.ConnectionString).Username;
+        var name = new NpgsqlConnectionStringBuilder(database.ConnectionString).Database;
 
-        await alone.ExecuteAsync($"alter role \"{role}\" connection limit 0");
+        // Not of the role: the databases of other tests have the same one.
+        await alone.ExecuteAsync($"alter database \"{name}\" connection limit 0");
         await alone.EndSessionsAsync();
         await alone.RefusesAsync("a", "PostgreSQL has no connection left");
         await alone.RefusesAsync("b", "PostgreSQL has no connection left");
 
-        await alone.ExecuteAsync($"alter role \"{role}\" connection limit -1");
+        await alone.ExecuteAsync($"alter database \"{name}\" connection limit -1");
         await alone.TakesAgainAsync();
     }
 
