@@ -125,6 +125,9 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             events = AddressOf(ingestion),
             recommendations = AddressOf(recommendation),
             key = Key,
+
+            // A page that has given up shows nothing, and its visitor would wait for ever.
+            patience = 60_000,
         }));
         _pages.MapGet("/visitor.html", () => TypedResults.PhysicalFile(_visitor, "text/html"));
         _pages.MapPost("/report", async (HttpRequest request) =>
