@@ -28,11 +28,16 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
         await fixture.QuiesceAsync();
         await EqualsExpectedAsync(old);
         Assert.Null(Rebuild.ProgressIn(await client.GetStringAsync("/health/ready")));
+
+        // Either replica may have the job, and none ends it before it was seen to be building.
+        await PausedJob.BeginAsync(fixture.Second, "rebuild");
+        var paused = await PausedJob.BeginAsync(fixture.First, "rebuild");
         await client.PostAsync("/v1/generations", null);
         Assert.StartsWith(
             "Building generation 2: ",
             Rebuild.ProgressIn(await client.GetStringAsync("/health/ready")),
             StringComparison.Ordinal);
+        await paused.EndAsync();
         await PublishAsync(30, 30);
         await fixture.QuiesceAsync();
         await Eventually.ReadAsync(

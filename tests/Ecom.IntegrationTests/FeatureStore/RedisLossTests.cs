@@ -67,15 +67,16 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         await RecordedAsync();
         Assert.False(await IsDegradedAsync());
 
-        // Looked for all the while: it is over a few seconds later.
-        var degraded = Eventually.BeTrueAsync(IsDegradedAsync);
+        // Nothing is made again before it was seen to be degraded.
+        var paused = await PausedJob.BeginAsync(Store, "rebuild");
         await using (var admin = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration + ",allowAdmin=true"))
         {
             await admin.GetServers()[0].FlushAllDatabasesAsync();
         }
 
         await PublishAsync(40);
-        await degraded;
+        await Eventually.BeTrueAsync(IsDegradedAsync);
+        await paused.EndAsync();
         await PublishAsync(40);
 
         Assert.True(await EqualsExpectedAsync() > 1);
@@ -86,14 +87,17 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     {
         await PublishAsync(40);
         await PositionAsync();
+
+        // The repair may follow the notice of the loss within milliseconds: it waits until that was seen.
+        var paused = await PausedJob.BeginAsync(Store, "rebuild");
         await _redis.KillAsync();
         var under_way = PublishAsync(40);
         await Task.Delay(3_000);
-        var degraded = Eventually.BeTrueAsync(IsDegradedAsync);
         await _redis.StartAsync();
         await under_way;
 
-        await degraded;
+        await Eventually.BeTrueAsync(IsDegradedAsync);
+        await paused.EndAsync();
         Assert.Equal(1, await EqualsExpectedAsync());
         Assert.Equal(0u, await ErrorsAsync());
     }
