@@ -4,7 +4,6 @@ using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
-using StackExchange.Redis;
 using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
@@ -88,7 +87,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
 
         // As a crash of the new owner leaves it: the keys are in neither place, and every position is there.
         const string Key = "feature-store:g1:{customer:c0}";
-        await using var redis = await ConnectionMultiplexer.ConnectAsync(_cluster.Configuration);
+        await using var redis = await ConnectAsync();
         var slot = redis.HashSlot(Key);
         var target = ((slot * _tags.Length / 16_384) + 1) % _tags.Length;
         var id = await _cluster.IdAsync(target);
@@ -114,7 +113,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
     private async Task PositionsAsync()
     {
         var last = await ScalarAsync("select last_value from positions");
-        await using var redis = await ConnectionMultiplexer.ConnectAsync(_cluster.Configuration);
+        await using var redis = await ConnectAsync();
         foreach (var tag in _tags)
         {
             await Eventually.ReadAsync(

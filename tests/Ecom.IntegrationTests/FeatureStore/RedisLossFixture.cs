@@ -6,6 +6,7 @@ using Ecom.FeatureStore;
 using Ecom.FeatureStore.Definitions;
 using Ecom.Features;
 using Ecom.Features.Online;
+using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Online;
@@ -41,6 +42,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
     {
         _redis = await StartRedisAsync(backends);
         Database = await backends.CreateDatabaseAsync("feature_store");
+        await MakeFirstGenerationAsync();
         await StartAsync();
     }
 
@@ -66,6 +68,10 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
             });
         Client = Store.CreateClient(Scopes.Admin);
     }
+
+    // On a busy machine too a server that answers late is not one that is gone.
+    protected Task<ConnectionMultiplexer> ConnectAsync() =>
+        ConnectionMultiplexer.ConnectAsync(_redis + ",allowAdmin=true,asyncTimeout=60000");
 
     protected async Task PublishAsync(int count)
     {
@@ -120,7 +126,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
         await RecordedAsync();
         await Eventually.BeTrueAsync(IsWholeAsync);
         Assert.True(_expected.Count > 15);
-        await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis);
+        await using var redis = await ConnectAsync();
         var active = StatesIn(redis);
         foreach (var (entity, state) in _expected)
         {
@@ -136,4 +142,14 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
 
     protected async Task<uint> ErrorsAsync() => (await Store.Services.GetRequiredService<Broker>()
         .ReadQueueAsync("feature-store-interactions-recorded_error", default))?.Messages ?? 0;
+
+    // A service whose Redis does not answer within its second begins without an epoch, and replaces generation 1.
+    private async Task MakeFirstGenerationAsync()
+    {
+        await using var redis = await ConnectAsync();
+        var epochs = new RedisEpoch(redis, new ServiceIdentity("feature-store"));
+        var epoch = await Eventually.ReadAsync(epochs.TryReadAsync, read => read is not null);
+        await using var database = NpgsqlDataSource.Create(Database.ConnectionString);
+        await new Generations(database, TimeProvider.System).EnsureFirstAsync(ShopFeatures.Set.Version, epoch, default);
+    }
 }

@@ -11,7 +11,6 @@ using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
-using StackExchange.Redis;
 using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
@@ -69,7 +68,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
 
         // Nothing is made again before it was seen to be degraded.
         var paused = await PausedJob.BeginAsync(Store, "rebuild");
-        await using (var admin = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration + ",allowAdmin=true"))
+        await using (var admin = await ConnectAsync())
         {
             await admin.GetServers()[0].FlushAllDatabasesAsync();
         }
@@ -107,7 +106,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     {
         await PublishAsync(10);
         await PositionAsync();
-        await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration);
+        await using var redis = await ConnectAsync();
         await redis.GetDatabase().ScriptEvaluateAsync("""
             for i = 1, 2500 do redis.call('HSET', 'feature-store:g0:{customer:' .. i .. '}', 'field', 1) end
             redis.call('SET', 'feature-store:g0:position', '1')
@@ -193,7 +192,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         await _redis.StartAsync();
 
         await Eventually.BeTrueAsync(IsWholeAsync);
-        await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration);
+        await using var redis = await ConnectAsync();
         var active = StatesIn(redis);
         Assert.True(active.Generation > 1);
         Assert.Null((await active.ReadStoredAsync(new EntityKey(EntityKind.Customer, "c0"), default)).NewestAt);
@@ -242,7 +241,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         await bus.Publish(message, publish => publish.MessageId = id);
         // Redis has it a moment before the inbox.
         await Eventually.BeTrueAsync(async () => await CountEventsAsync() == 1);
-        await using (var redis = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration))
+        await using (var redis = await ConnectAsync())
         {
             await redis.GetDatabase().KeyDeleteAsync("feature-store:g1:{customer:late}:applied");
         }
@@ -277,7 +276,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     private async Task PositionAsync()
     {
         var last = await ScalarAsync("select last_value from positions");
-        await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration);
+        await using var redis = await ConnectAsync();
         await Eventually.ReadAsync(
             async () => (string?)await redis.GetDatabase().StringGetAsync(
                 $"feature-store:g{Active.Number}:position"),
