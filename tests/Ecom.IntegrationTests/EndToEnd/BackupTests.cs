@@ -43,7 +43,11 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 
         // Whoever had read the log up to the backup goes on there.
         await SendAsync(_fresh, "later", default);
-        var page = await client.GetAsync("ingestion", $"/v1/log?after={manifest.LogPosition}", default);
+
+        // A transaction of any service on the server holds the end of the log back.
+        var page = await Eventually.ReadAsync(
+            () => client.GetAsync("ingestion", $"/v1/log?after={manifest.LogPosition}", default),
+            read => read!["caughtUp"]!.GetValue<bool>());
         var orders = page!["messages"]!.AsArray()
             .Select(message => message!["body"]!["orderId"]?.GetValue<string>())
             .Where(order => order?.StartsWith("o-", StringComparison.Ordinal) == true)
