@@ -165,7 +165,9 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         // Short values and "true" are in any table.
         var traces = personal.SelectMany(field => new[] { field.Log.Value, field.History.Value })
             .Where(value => value.Length > 3 && value != "true").Append("ann").Append("b1");
-        var trace = new Regex($@"(?<![\w.-])({string.Join('|', traces)})(?![\w-])");
+
+        // The id of a transaction may be any number, also one of the amounts.
+        var trace = new Regex($@"(?<![\w.-]|""transaction_id"":""?)({string.Join('|', traces)})(?![\w-])");
         var emptied = new Regex(
             @"^(ingestion\.events|feature_store\.shop_events|fraud\.decisions|profiling\.(custom_events|customers)) ");
         bool HasTrace(string row) => trace.Matches(row).Any(found =>
