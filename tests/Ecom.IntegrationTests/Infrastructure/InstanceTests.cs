@@ -76,10 +76,12 @@ public sealed class InstanceTests : IDisposable
         });
         LogRotation.Start(instance, mostBytes: 1_000, secondsBetweenLooks: 0.1);
 
-        await Eventually.BeTrueAsync(() => Task.FromResult(
-            new FileInfo(log + ".1") is { Exists: true, Length: > 1_000 }
-            && new FileInfo(log).Length is > 0 and < 900));
-        Assert.StartsWith("a line of the log\n", await File.ReadAllTextAsync(log), StringComparison.Ordinal);
+        await Eventually.BeTrueAsync(
+            () => Task.FromResult(new FileInfo(log + ".1") is { Exists: true, Length: > 1_000 }));
+
+        // What fits is what is judged: a moment later it may have been emptied again.
+        var text = await Eventually.ReadAsync(() => File.ReadAllTextAsync(log), read => read.Length is > 0 and < 900);
+        Assert.StartsWith("a line of the log\n", text, StringComparison.Ordinal);
         foreach (var name in new[] { LogRotation.Name, "talker" })
         {
             await instance.Processes.StopAsync(name, OwnProcesses.Terminate, TimeSpan.FromSeconds(5), default);
