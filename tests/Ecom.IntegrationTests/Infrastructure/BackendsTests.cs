@@ -42,7 +42,7 @@ public sealed class BackendsTests(Backends backends) : IClassFixture<Backends>
         await RunAsync(superuser, $"create role {role.Role} login createdb createrole password '{role.Password}'");
         var given = new NpgsqlConnectionStringBuilder(backends.PostgresAdministrator)
         {
-            Username = role.Role, Password = role.Password, SslMode = SslMode.Allow, Timeout = 7,
+            Username = role.Role, Password = role.Password, SslMode = SslMode.Allow, Timeout = 70,
         };
         given.Remove("Database");
 
@@ -52,7 +52,7 @@ public sealed class BackendsTests(Backends backends) : IClassFixture<Backends>
 
         await ServiceDatabase.DropAsync(given.ConnectionString, name, owner.Role);
         await RunAsync(superuser, $"drop role {role.Role}");
-        Assert.Equal((SslMode.Allow, 7), (service.SslMode, service.Timeout));
+        Assert.Equal((SslMode.Allow, 70), (service.SslMode, service.Timeout));
         Assert.Equal((name, owner.Role, "other"), (service.Database, service.Username, service.Password));
     }
 

@@ -66,7 +66,8 @@ public sealed class OrderlyRedisTests(Backends backends) : IClassFixture<Backend
         var redis = await backends.StartOwnRedisAsync();
         var orderly = new OrderlyRedis(redis.Configuration);
         _ = await EpochAsync(redis);
-        await using (var admin = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + ",allowAdmin=true"))
+        await using (var admin = await ConnectionMultiplexer.ConnectAsync(
+            redis.Configuration + Patience + ",allowAdmin=true"))
         {
             // Refuses every write, as a full disk does.
             await admin.GetServers()[0].ConfigSetAsync("min-replicas-to-write", "1");

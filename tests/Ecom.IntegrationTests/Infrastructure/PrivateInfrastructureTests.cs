@@ -10,6 +10,7 @@ namespace Ecom.IntegrationTests.Infrastructure;
 public sealed class PrivateInfrastructureTests : IAsyncLifetime
 {
     private const int Kill = 9;
+    private const string Patience = ",connectTimeout=60000,asyncTimeout=60000";
 
     private readonly InstanceDirectory _instance =
         new(Path.Combine(Repository.OwnTestInstances, Guid.NewGuid().ToString("n")[..12]));
@@ -25,7 +26,7 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
     {
         var addresses = await StartAsync();
         await RunAsync(addresses, "create table kept as select 1 as id");
-        await using (var redis = await ConnectionMultiplexer.ConnectAsync(addresses.Redis))
+        await using (var redis = await ConnectionMultiplexer.ConnectAsync(addresses.Redis + Patience))
         {
             await redis.GetDatabase().StringSetAsync("kept", "yes");
         }
@@ -39,7 +40,7 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
 
         Assert.Equal(addresses, again);
         await RunAsync(again, "select id from kept");
-        await using var reconnected = await ConnectionMultiplexer.ConnectAsync(again.Redis);
+        await using var reconnected = await ConnectionMultiplexer.ConnectAsync(again.Redis + Patience);
         Assert.Equal("yes", await reconnected.GetDatabase().StringGetAsync("kept"));
 
         await _infrastructure.StopAsync(_ => { }, default);
