@@ -68,12 +68,11 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
         clock.Now = _now.AddMinutes(2);
         await RecordsAsync();
 
-        // The service prunes by itself too, perhaps just after the event was recorded.
-        Task RecordsAsync() => Eventually.BeTrueAsync(async () =>
+        async Task RecordsAsync()
         {
             await RecordAsync(store, _now.AddDays(-500));
-            return (await TimesAsync(store)).Length > 1;
-        });
+            Assert.Equal(2, (await TimesAsync(store)).Length);
+        }
     }
 
     [Theory]
@@ -88,9 +87,12 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
 
     private async Task<ServiceHost> StartAsync(TimeProvider clock, params (string Key, string Value)[] more)
     {
+        // The tests prune without the lease, so the service must not: two cannot detach a month at once.
+        var database = await backends.CreateFilledDatabaseAsync(
+            "feature_store", "insert into leases (name, owner, expires_at) values ('retention', 'test', 'infinity')");
         var configuration = new Dictionary<string, string?>
         {
-            ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("feature_store")).ConnectionString,
+            ["ConnectionStrings:Postgres"] = database.ConnectionString,
             ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
             ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
         };
@@ -116,21 +118,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
         {
             var entry = new InboxEntry("test", Guid.NewGuid());
             var events = ShopEvents.From(ShopMessages.Order(at, "c", ("p", 1))).Take(1).ToArray();
-            await Eventually.BeTrueAsync(() => IsRecordedAsync(recorder, entry, events));
-        }
-    }
-
-    // The service drops months by itself too: a message that meets that comes again, as on the bus.
-    private static async Task<bool> IsRecordedAsync(EventRecorder recorder, InboxEntry entry, ShopEvent[] events)
-    {
-        try
-        {
             await recorder.RecordAsync(entry, events, default);
-            return true;
-        }
-        catch (PostgresException gone) when (gone.SqlState == PostgresErrorCodes.CheckViolation)
-        {
-            return false;
         }
     }
 
