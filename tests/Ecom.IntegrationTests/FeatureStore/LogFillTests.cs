@@ -4,6 +4,7 @@ using Dapper;
 using Ecom.FeatureStore;
 using Ecom.Features.Online;
 using Ecom.Ingestion;
+using Ecom.IntegrationTests.Ingestion;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -86,6 +87,9 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
 
         // Nobody subscribes yet: the bus forgets these.
         await SendViewsAsync(ingestion, 0, 30);
+        await Eventually.ReadAsync(
+            () => IngestionFixture.GetAsync(ingestion, "/v1/summary", Scopes.Ops),
+            summary => summary.GetProperty("outbox").GetProperty("rows").GetInt64() == 0);
         var database = await backends.CreateDatabaseAsync("feature_store");
         await using var store = await ServiceHost.StartAsync(
             builder => builder.AddFeatureStore(),
