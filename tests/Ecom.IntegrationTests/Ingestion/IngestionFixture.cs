@@ -86,11 +86,12 @@ public sealed class IngestionFixture : IAsyncLifetime
     }
 
     /// <summary>Makes the days of the log from today on, for rows that a test writes itself.</summary>
+    /// <remarks>All that the job makes: it would wait for a test's open transaction, and all writers for it.</remarks>
     public static async Task MakeDaysAsync(ServiceHost service)
     {
         var partitions = service.Services.GetRequiredService<EventPartitions>();
         var today = DateOnly.FromDateTime(DateTime.UtcNow);
-        for (var ahead = 0; ahead <= 2; ahead++)
+        for (var ahead = 0; ahead <= new IngestionOptions().PartitionDaysAhead; ahead++)
         {
             await partitions.EnsureAsync(today.AddDays(ahead), default);
         }
