@@ -106,9 +106,9 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
         for (var i = 0; i < 40; i++)
         {
             var at = _now.AddMinutes(-1 - random.Next(60 * 24 * 400));
-            await PublishAsync(ShopMessages.Order(at, "c3", ($"p{random.Next(5)}", 1 + random.Next(4))));
+            await PublishAsync(ShopMessages.Order(at, "c3", ($"tp{random.Next(5)}", 1 + random.Next(4))));
             await PublishAsync(
-                ShopMessages.Viewed(at, i % 2 == 0 ? "c3" : null, $"p{random.Next(5)}", anonymous: "a3"));
+                ShopMessages.Viewed(at, i % 2 == 0 ? "c3" : null, $"tp{random.Next(5)}", anonymous: "a3"));
         }
 
         await PublishAsync(ShopMessages.Identified(_now.AddDays(-100), "c3", "a3"));
@@ -130,9 +130,9 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
     [Fact]
     public async Task A_training_row_sees_nothing_of_its_future_and_its_label_nothing_of_its_past()
     {
-        await PublishAsync(ShopMessages.Order(_now.AddDays(-50), "c4", ("p1", 1)));
-        await PublishAsync(ShopMessages.Order(_now.AddDays(-20), "c4", ("p1", 2)));
-        await PublishAsync(ShopMessages.Order(_now.AddDays(-5), "c4", ("p1", 3)));
+        await PublishAsync(ShopMessages.Order(_now.AddDays(-50), "c4", ("p4", 1)));
+        await PublishAsync(ShopMessages.Order(_now.AddDays(-20), "c4", ("p4", 2)));
+        await PublishAsync(ShopMessages.Order(_now.AddDays(-5), "c4", ("p4", 3)));
         await WaitForAsync("customer", "c4", "customer_orders_90d", 3);
         await fixture.QuiesceAsync();
 
