@@ -16,6 +16,9 @@ namespace Ecom.IntegrationTests.Training;
 /// <summary>Training with a feature store that answers what the test wants, and an ear on the bus.</summary>
 internal sealed class TrainingFixture : IAsyncDisposable
 {
+    // A run has a low priority: among busy tests it gets a tenth of its share of the processor.
+    private const int RunSeconds = 400;
+
     private readonly ConcurrentQueue<object> _heard = [];
     private readonly TaskCompletionSource _released = new();
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-training-").FullName;
@@ -115,7 +118,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
     }
 
     public Task<JsonElement> WaitForAsync(Guid run, string state) => Eventually.ReadAsync(
-        () => GetAsync($"/v1/runs/{run}"), answer => answer.GetProperty("state").GetString() == state);
+        () => GetAsync($"/v1/runs/{run}"), answer => answer.GetProperty("state").GetString() == state, RunSeconds);
 
     /// <summary>Trains and waits for the version.</summary>
     public async Task<JsonElement> TrainAsync(string trainer, object? options = null)
@@ -123,7 +126,8 @@ internal sealed class TrainingFixture : IAsyncDisposable
         var run = await StartRunAsync(trainer, options);
         var ended = await Eventually.ReadAsync(
             () => GetAsync($"/v1/runs/{run}"),
-            answer => answer.GetProperty("state").GetString() is "succeeded" or "failed" or "cancelled");
+            answer => answer.GetProperty("state").GetString() is "succeeded" or "failed" or "cancelled",
+            RunSeconds);
         Assert.True(ended.GetProperty("state").GetString() == "succeeded", ended.ToString());
         var versions = await GetAsync($"/v1/models/{ended.GetProperty("model").GetString()}/versions");
         return versions.EnumerateArray().Single(version => version.GetProperty("runId").GetGuid() == run);
