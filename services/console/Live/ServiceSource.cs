@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.Extensions.Options;
@@ -7,6 +8,11 @@ namespace Ecom.Console.Live;
 /// <summary>Asks services for the pages of planners and marketing, with the console's own key.</summary>
 internal sealed class ServiceSource(HttpClient http, IConfiguration configuration, IOptions<ApiKeyOptions> keys)
 {
+    private readonly List<string> _unanswered = [];
+
+    /// <summary>What a service did not give although it may have it: too late, or with an error.</summary>
+    public IReadOnlyList<string> Unanswered => _unanswered;
+
     /// <param name="path">Name of the service, then the path that it is asked for.</param>
     /// <param name="cancellation">Stops waiting.</param>
     /// <returns>Null if the service does not answer, or knows nothing of it.</returns>
@@ -30,12 +36,22 @@ internal sealed class ServiceSource(HttpClient http, IConfiguration configuratio
             using var request = new HttpRequestMessage(HttpMethod.Get, address.TrimEnd('/') + path[slash..]);
             request.Headers.Add("X-Api-Key", keys.Value.Own ?? "");
             using var response = await http.SendAsync(request, cancellation);
-            return response.IsSuccessStatusCode ? await response.Content.ReadAsStringAsync(cancellation) : null;
+            if (response.IsSuccessStatusCode)
+            {
+                return await response.Content.ReadAsStringAsync(cancellation);
+            }
+
+            if (response.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.UnprocessableEntity)
+            {
+                return null;
+            }
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
-            return null;
         }
+
+        _unanswered.Add(path);
+        return null;
     }
 }

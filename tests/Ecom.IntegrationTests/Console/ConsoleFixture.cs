@@ -30,7 +30,7 @@ public sealed class ConsoleFixture : IAsyncLifetime
         {
             builder.AddConsole();
 
-            // A page leaves out, without a word, each part that a service does not give within five seconds.
+            // A page leaves out each part that a service does not give within five seconds.
             builder.Services.AddHttpClient<ServiceSource>(http => http.Timeout = TimeSpan.FromMinutes(1));
         },
         app => app.MapConsole(),
