@@ -41,10 +41,12 @@ internal sealed partial class OutboxRelay(
     /// <remarks>
     /// The deletion need not wait for the disk: a crash of the server may bring rows back, and they are published
     /// again. The statement is planned while the table is empty, when reading all of it looks cheapest; that plan would
-    /// stay.
+    /// stay. One plan serves every batch: to make a new one took as long as to run it.
     /// </remarks>
-    internal const string ClaimSettings =
-        "select set_config('synchronous_commit', 'off', true), set_config('enable_seqscan', 'off', true)";
+    internal const string ClaimSettings = """
+        select set_config('synchronous_commit', 'off', true), set_config('enable_seqscan', 'off', true),
+            set_config('plan_cache_mode', 'force_generic_plan', true)
+        """;
 
     private const int RowsAtOnce = 256;
     private static readonly TimeSpan _pollInterval = TimeSpan.FromSeconds(1);

@@ -18,7 +18,6 @@ public sealed class OutboxPlanTests(IngestionFixture ingestion) : IClassFixture<
         await using var connection = await ingestion.Database.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
         await connection.ExecuteAsync(OutboxRelay.ClaimSettings);
-        await connection.ExecuteAsync("set local plan_cache_mode = force_generic_plan");
         await connection.ExecuteAsync($"prepare claim (int) as {OutboxRelay.Claim}");
         await connection.ExecuteAsync($"execute claim ({AtOnce})");
         await connection.ExecuteAsync("""
@@ -28,8 +27,11 @@ public sealed class OutboxPlanTests(IngestionFixture ingestion) : IClassFixture<
 
         var plan = await connection.ExecuteScalarAsync<string>(
             $"explain (analyze, format json) execute claim ({AtOnce})");
+        var madeAgain = await connection.ExecuteScalarAsync<long>(
+            "select custom_plans from pg_prepared_statements where name = 'claim'");
         await connection.ExecuteAsync("deallocate claim");
 
+        Assert.Equal(0, madeAgain);
         Assert.All(QueryPlan.RowsOf(plan!), node => Assert.InRange(node.Rows, 0, AtOnce));
     }
 }
