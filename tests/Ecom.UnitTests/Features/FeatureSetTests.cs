@@ -139,6 +139,8 @@ public sealed class FeatureSetTests
         var only = Assert.Single(ShopEvents.From(message));
         Assert.Equal(450, only.Rating);
         Assert.Equal("d1", only.Device);
+        Assert.All(Enum.GetValues<InteractionKind>(), kind =>
+            Assert.Equal($"{kind}", $"{ShopEvents.From(human with { Kind = kind })[0].Kind}"));
     }
 
     [Fact]
