@@ -119,7 +119,7 @@ public sealed class ServiceHost : IAsyncDisposable
 
     // Each service keeps room for every instrument of all that run in this process: by default some 300 kB for each.
     private static MetricStreamConfiguration? KeepSmall(Instrument instrument) =>
-        TelemetryExtensions.BucketsOf(instrument) is not null
+        TelemetryExtensions.ViewOf(instrument) is not null
             ? null // It has a view of its own.
             : new MetricStreamConfiguration { CardinalityLimit = 400 };
 

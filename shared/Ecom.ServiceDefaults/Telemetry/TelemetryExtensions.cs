@@ -18,6 +18,10 @@ internal static class TelemetryExtensions
 {
     public const string OtlpType = "application/x-protobuf";
 
+    // Room for series is taken in advance, by each exporter: the default of 2,000 for each instrument of a library
+    // took 20 MB in every service. What is beyond it is added up in a series of its own.
+    private const int LibrarySeries = 200;
+
     // The convention's buckets begin at 5 ms, where the limits of reads on the request path end.
     private static readonly double[] _requestSeconds =
     [
@@ -56,7 +60,7 @@ internal static class TelemetryExtensions
             .WithMetrics(metrics => metrics
                 .AddMeter("Ecom.*", "MassTransit")
                 .AddMeter(_serverMeters)
-                .AddView(BucketsOf)
+                .AddView(ViewOf)
                 .AddHttpClientInstrumentation()
                 .AddRuntimeInstrumentation()
                 .AddPrometheusExporter())
@@ -68,13 +72,14 @@ internal static class TelemetryExtensions
         }
     }
 
-    /// <summary>The view of a duration that has buckets of its own; null for any other instrument.</summary>
-    public static MetricStreamConfiguration? BucketsOf(Instrument instrument) => instrument switch
+    /// <summary>Buckets of durations, and room for series; null where the defaults serve.</summary>
+    public static MetricStreamConfiguration? ViewOf(Instrument instrument) => instrument switch
     {
         { Name: "http.server.request.duration" } =>
             new ExplicitBucketHistogramConfiguration { Boundaries = _requestSeconds },
-        Histogram<double> { Unit: "s" } when instrument.Meter.Name.StartsWith("Ecom.", StringComparison.Ordinal) =>
-            new ExplicitBucketHistogramConfiguration { Boundaries = _ownSeconds },
+        _ when !instrument.Meter.Name.StartsWith("Ecom.", StringComparison.Ordinal) =>
+            new MetricStreamConfiguration { CardinalityLimit = LibrarySeries },
+        Histogram<double> { Unit: "s" } => new ExplicitBucketHistogramConfiguration { Boundaries = _ownSeconds },
         _ => null,
     };
 
