@@ -110,6 +110,31 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     }
 
     [Fact]
+    public async Task A_receiver_is_called_while_another_is_still_waited_for()
+    {
+        // A machine that stands still for the ten seconds of an attempt spoils a round.
+        var isAtOnce = false;
+        for (var round = 0; round < 3 && !isAtOnce; round++)
+        {
+            string[] paths = [$"hangs-a{round}", $"hangs-b{round}"];
+            var (first, _) = await SubscribeAsync(paths[0]);
+            var (second, _) = await SubscribeAsync(paths[1]);
+            await AttackAsync($"round{round}");
+            await Eventually.BeTrueAsync(async () =>
+            {
+                var areCalled = paths.All(path => _received.Any(one => one.Path == path));
+                var hasEnded = await HasFailedAsync(first) || await HasFailedAsync(second);
+                isAtOnce = areCalled && !hasEnded;
+                return areCalled || hasEnded;
+            });
+        }
+
+        Assert.True(isAtOnce, "One receiver was called only after the other had been given up.");
+
+        async Task<bool> HasFailedAsync(string webhook) => (await DeliveryAsync(webhook))?["lastError"] is not null;
+    }
+
+    [Fact]
     public async Task A_rotated_secret_signs_next_to_its_successor_and_none_is_shown_or_stored_in_clear()
     {
         var (id, old) = await SubscribeAsync("rotated");
@@ -132,6 +157,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         var stored = await connection.QueryAsync<string>("select webhooks::text from webhooks");
         Assert.DoesNotContain("whsec_", shown + string.Concat(stored), StringComparison.Ordinal);
 
+        Assert.False(_fraud.Services.GetRequiredService<WebhookOptions>().AllowPrivateNetworks);
         var receiver = new UriBuilder(_receiver.Urls.First());
         foreach (var url in new[] { $"ftp://{receiver.Host}/", $"http://ann:secret@{receiver.Host}/", "x" })
         {
@@ -174,7 +200,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
             request.Headers["X-Ecom-Delivery"].ToString(),
             request.Headers[WebhookSignature.Header].ToString(),
             await reader.ReadToEndAsync()));
-        if (path == "hangs")
+        if (path.StartsWith("hangs", StringComparison.Ordinal))
         {
             await Task.Delay(Timeout.Infinite, _hanging.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

@@ -38,14 +38,9 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         Assert.Equal("application/problem+json", refused.Content.Headers.ContentType?.MediaType);
         await Task.Delay(refused.Headers.RetryAfter!.Delta!.Value);
 
-        // A delay may end a little early.
-        await Eventually.ReadAsync(
-            async () =>
-            {
-                using var later = await client.PostAsync("/v1/track", Json(IngestionFixture.View("later")));
-                return later.StatusCode;
-            },
-            status => status == HttpStatusCode.Accepted);
+        // A delay may end a little early, but the key may send again after a fifth of the stated second.
+        using var later = await client.PostAsync("/v1/track", Json(IngestionFixture.View("later")));
+        Assert.Equal(HttpStatusCode.Accepted, later.StatusCode);
         Assert.Equal(accepted + 1, await alone.CountAsync("events"));
     }
 

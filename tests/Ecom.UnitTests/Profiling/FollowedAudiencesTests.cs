@@ -28,6 +28,13 @@ public sealed class FollowedAudiencesTests
             ["days_since_order 30 31 60 61", "days_since_visit 1 2"], followed.Counted.Select(Text));
     }
 
+    [Fact]
+    public void The_control_group_takes_its_share_of_the_customers()
+    {
+        var audience = Audience("orders > 0") with { AudienceId = Guid.Empty, ControlShare = 0.3 };
+        Assert.InRange(Enumerable.Range(0, 200).Count(number => !audience.IsControl($"c{number}")), 120, 160);
+    }
+
     private static string Text((CustomerField Field, int[]? Days) counted) =>
         $"{counted.Field.Name} {(counted.Days is null ? "any" : string.Join(' ', counted.Days))}";
 
