@@ -24,6 +24,9 @@ public static class RedisExtensions
             var options = ConfigurationOptions.Parse(configured);
             options.AbortOnConnectFail = false;
 
+            // By default each attempt waits for half the connection timeout: longer than Redis takes to restart.
+            options.ReconnectRetryPolicy = new ExponentialRetry(500, 5000);
+
             // The client counts among it that a file is rewritten: see RedisPrimary.
             options.AllowAdmin = true;
             options.ClientName = services.GetRequiredService<ServiceIdentity>().Name;

@@ -1,0 +1,33 @@
+using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Storage;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using StackExchange.Redis;
+using Xunit;
+
+namespace Ecom.IntegrationTests.ServiceDefaults;
+
+public sealed class RedisConnectionTests(Backends backends) : IClassFixture<Backends>
+{
+    [Fact]
+    public async Task How_soon_a_service_connects_again_does_not_depend_on_its_timeout()
+    {
+        var redis = await backends.StartOwnRedisAsync();
+        var builder = WebApplication.CreateSlimBuilder();
+        builder.Configuration["ConnectionStrings:Redis"] = redis.Configuration + ",connectTimeout=600000";
+        builder.Services.AddSingleton(new ServiceIdentity("connecting"));
+        await using var service = builder.AddRedis().Build();
+        var connection = service.Services.GetRequiredService<IConnectionMultiplexer>();
+
+        await redis.KillAsync();
+        await Eventually.BeTrueAsync(() => Task.FromResult(!connection.IsConnected));
+
+        // The first attempt follows the loss at once, and must find no server.
+        await Task.Delay(TimeSpan.FromSeconds(1));
+        await redis.StartAsync();
+
+        await Eventually.BeTrueAsync(() => Task.FromResult(connection.IsConnected));
+    }
+}
