@@ -36,15 +36,12 @@ internal sealed partial class RefreshJob(
         }
 
         await DropOldAsync(cancellation);
-        if (await generations.ReadWantedAsync(cancellation) is { } wanted)
+        var wanted = await generations.ReadWantedAsync(cancellation) ?? await RequestIfNeededAsync(epoch, cancellation);
+        if (wanted is not null)
         {
             await MakeAsync(
                 wanted.Epoch == epoch ? wanted : await generations.StartAsync(wanted, epoch, cancellation),
                 cancellation);
-        }
-        else
-        {
-            await RequestIfNeededAsync(epoch, cancellation);
         }
     }
 
@@ -141,11 +138,11 @@ internal sealed partial class RefreshJob(
         }
     }
 
-    private async Task RequestIfNeededAsync(string epoch, CancellationToken cancellation)
+    private async Task<Generation?> RequestIfNeededAsync(string epoch, CancellationToken cancellation)
     {
         if (await generations.ReadCurrentAsync(cancellation) is not { } current)
         {
-            return;
+            return null;
         }
 
         var isLost = current.Epoch != epoch;
@@ -154,10 +151,10 @@ internal sealed partial class RefreshJob(
             LogLost(current.Number);
         }
 
-        if (isLost || clock.GetUtcNow() - current.SwitchedAt > options.Value.RefreshInterval)
-        {
-            await generations.RequestRefreshAsync(cancellation);
-        }
+        var isDue = isLost || clock.GetUtcNow() - current.SwitchedAt > options.Value.RefreshInterval;
+        return isDue && await generations.RequestRefreshAsync(cancellation)
+            ? await generations.ReadWantedAsync(cancellation)
+            : null;
     }
 
     [LoggerMessage(Level = LogLevel.Error,
