@@ -29,6 +29,7 @@ x-environment: &environment
   OTEL_EXPORTER_OTLP_ENDPOINT: http://console:8080
   OTEL_EXPORTER_OTLP_PROTOCOL: http/protobuf
   OTEL_EXPORTER_OTLP_HEADERS: "X-Api-Key=${TELEMETRY_KEY:?run deploy/compose/secrets.sh first}"
+  OTEL_METRICS_EXPORTER: none
   Services__Ingestion: http://ingestion:8080
   Services__FeatureStore: http://feature-store:8080
   Services__Training: http://training:8080

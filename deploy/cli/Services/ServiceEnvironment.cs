@@ -50,12 +50,13 @@ internal sealed class ServiceEnvironment(
             variables.TryAdd("Training__TorchPath", torch);
         }
 
-        // Telemetry goes to the console, unless the user has a collector.
+        // Telemetry goes to the console, unless the user has a collector. The console keeps no metrics.
         if (given.GetValueOrDefault(Collector) is null or "")
         {
             variables[Collector] = variables["Services__Console"];
             variables["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf";
             variables["OTEL_EXPORTER_OTLP_HEADERS"] = $"X-Api-Key={clearKeys[ApiKeyFile.Telemetry]}";
+            variables["OTEL_METRICS_EXPORTER"] = "none";
             return variables;
         }
 

@@ -8,6 +8,7 @@ using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
 using Npgsql;
 using OpenTelemetry;
+using OpenTelemetry.Logs;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
@@ -68,7 +69,7 @@ internal static class TelemetryExtensions
 
         if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is { Length: > 0 })
         {
-            telemetry.UseOtlpExporter();
+            Export(telemetry, builder.Configuration);
         }
     }
 
@@ -86,6 +87,22 @@ internal static class TelemetryExtensions
     // Probes and scrapes would drown the requests that matter.
     public static bool IsBusiness(HttpContext context) =>
         !context.Request.Path.StartsWithSegments("/health") && !context.Request.Path.StartsWithSegments("/metrics");
+
+    // Each exporter of metrics records every measurement again, and the SDK does not read OTEL_METRICS_EXPORTER itself.
+    // Only the exporter of all three signals reads the settings that are for one of them.
+    private static void Export(OpenTelemetryBuilder telemetry, ConfigurationManager settings)
+    {
+        var isSetBySignal = settings.GetChildren().Any(setting =>
+            setting.Key.Split('_') is ["OTEL", "EXPORTER", "OTLP", "TRACES" or "LOGS" or "METRICS", ..]);
+        if (isSetBySignal || settings["OTEL_METRICS_EXPORTER"] != "none")
+        {
+            telemetry.UseOtlpExporter();
+        }
+        else
+        {
+            telemetry.WithTracing(tracing => tracing.AddOtlpExporter()).WithLogging(logs => logs.AddOtlpExporter());
+        }
+    }
 
     private static void AddLogging(WebApplicationBuilder builder)
     {
