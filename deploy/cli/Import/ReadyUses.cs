@@ -69,8 +69,8 @@ internal static class ReadyUses
             // Training's schedule only repeats what has a champion.
             .. trained is null
                 ? Listed(
-                    "Needs a model. Start its first run with POST /v1/runs of training; later runs follow by "
-                        + "themselves:",
+                    "Needs a model. If there is none yet, start a run with POST /v1/runs of training; later runs "
+                        + "follow by themselves:",
                     stages[Stage.Trained],
                     use => $"trainer {use.Trainer}, {use.When}")
                 : Listed(

@@ -21,7 +21,8 @@ public sealed class ReadyUsesTests
             "  products bought together",
             "  forecasts",
             "  reorder proposals",
-            "Needs a model. Start its first run with POST /v1/runs of training; later runs follow by themselves:",
+            "Needs a model. If there is none yet, start a run with POST /v1/runs of training; later runs follow by "
+                + "themselves:",
             "  personal recommendations",
             "  segments",
             "  predictions of customers",
