@@ -143,7 +143,7 @@ internal sealed class SalesStore
             {StockStore.FollowSales(Its)}
             """;
 
-        await _database.ExecuteAsync(sql, new { orderId, imported, zone = _shop.TimeZone.Id }, cancellation);
+        await _database.ExecuteAsync(sql, new { orderId, imported }, cancellation);
     }
 
     /// <summary>Puts sales on the day that they have in the shop's time zone, should that have been changed.</summary>

@@ -127,15 +127,14 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     }
 
     /// <summary>Lowers stock by what was sold since the shop reported it.</summary>
-    public async Task FollowSalesAsync(CancellationToken cancellation)
-    {
-        await database.ExecuteAsync(FollowSales("true"), new { zone = shop.TimeZone.Id }, cancellation);
-    }
+    public Task FollowSalesAsync(CancellationToken cancellation) =>
+        database.ExecuteAsync(FollowSales("true"), null, cancellation);
 
-    /// <summary>SQL that lowers the stock of some products by what was sold; it takes <c>@zone</c>.</summary>
+    /// <summary>SQL that lowers the stock of some products by what was sold.</summary>
     /// <param name="which">Condition on a row of <c>products</c>.</param>
     /// <remarks>
     /// Locks the products in a statement of their own: the next one sees what was sold while the lock was waited for.
+    /// Each line has at least one unit, so no more lines are read than there were units, however long ago that was.
     /// </remarks>
     public static string FollowSales(string which) =>
         $"""
@@ -145,10 +144,13 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
                 select product_id, greatest(told_stock - coalesce(units, 0), 0) as remaining
                 from (select * from products where told_stock > 0 and {which}) as products
                 cross join lateral (
-                    select sum(units) as units from order_lines
-                    where order_lines.product_id = products.product_id and imported_at is null and placed_at > told_at
-                      and day >= (told_at at time zone @zone)::date
-                      and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)) as sold
+                    select sum(units) as units
+                    from (
+                        select units from order_lines
+                        where product_id = products.product_id and imported_at is null and placed_at > told_at
+                          and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)
+                        order by placed_at
+                        limit told_stock) as first_lines) as sold
             )
             update products set stock = remaining
             from left_over

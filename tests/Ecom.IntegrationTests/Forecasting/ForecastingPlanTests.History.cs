@@ -69,6 +69,24 @@ public sealed partial class ForecastingPlanTests
     }
 
     [Fact]
+    public async Task Stock_is_counted_down_only_until_it_is_gone()
+    {
+        await RunAsync(FewProducts);
+        await RunAsync($"""
+            update products set told_at = now() - interval '400 days' where product_id = 'p1';
+            insert into order_lines (order_id, product_id, day, units, revenue, placed_at)
+            select 'often' || i, 'p1', {_day} - i % 300, 1, 500, now() - make_interval(days => i % 300)
+            from generate_series(1, {Many}) i;
+            insert into cancelled_orders select 'never' || i from generate_series(1, {Many}) i;
+            analyze order_lines, cancelled_orders;
+            """);
+
+        await AssertCheapAsync<StockStore>(stock => stock.FollowSalesAsync(default));
+
+        Assert.Equal(0, await Get<StockStore>().FindStockAsync("p1", default));
+    }
+
+    [Fact]
     public async Task Proposals_are_revised_only_after_a_change_or_as_time_passes()
     {
         await RunAsync(FewProducts);
