@@ -90,13 +90,14 @@ internal sealed class GrowthBench
         var bare = await BareEndpoint.MeasureAsync(_target.Address, perSecond: 0, Lanes, cancellation);
         var shop = await _shop.RunAsync(CustomersMeasured, _ => { }, cancellation);
         var cursors = await ListAsync(Cursors, cancellation);
-        var idle = (await new CpuMeter(_trial.Instance).IdleAsync(cancellation)).Values.Sum();
         var customers = await ListAsync(Customers, cancellation);
+
+        // Waits until most of what the events caused is done.
+        await new CpuMeter(_trial.Instance).IdleAsync(cancellation);
         using var http = _trial.Client.Connect();
 
         string Customer(long number) => customers[number % customers.Length];
         Task<double> Read(string service, Func<long, string> path, double perSecond) => _meter.CostOfAsync(
-            idle,
             perSecond,
             (number, stopped) => http.GetAsync(_trial.Client.Address(service, path(number)), stopped),
             cancellation);
@@ -109,7 +110,6 @@ internal sealed class GrowthBench
             ["recommendations"] = await Read(
                 "recommendation", n => $"/v1/recommendations?customerId={Customer(n)}", 500),
             ["decision"] = await _meter.CostOfAsync(
-                idle,
                 perSecond: 100,
                 (number, stopped) => http.PostAsJsonAsync(
                     _trial.Client.Address("fraud", "/v1/assess"), PaymentOf(Customer(number)), stopped),
