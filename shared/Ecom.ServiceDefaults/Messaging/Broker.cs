@@ -13,6 +13,7 @@ public sealed class Broker(IConfiguration configuration, ServiceIdentity identit
     private readonly SemaphoreSlim _inspecting = new(1, 1);
     private IConnection? _connection;
     private IChannel? _inspection;
+    private volatile bool _isBlocked;
 
     /// <summary>State of a queue.</summary>
     /// <returns>Null if it does not exist.</returns>
@@ -36,6 +37,11 @@ public sealed class Broker(IConfiguration configuration, ServiceIdentity identit
         {
             return null;
         }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            await AbandonConnectionAsync();
+            throw;
+        }
         finally
         {
             // The broker closes a channel that asked for what is not there; one that was cancelled still waits.
@@ -53,10 +59,24 @@ public sealed class Broker(IConfiguration configuration, ServiceIdentity identit
     public async Task<IChannel> OpenChannelAsync(CancellationToken cancellation)
     {
         var connection = await ConnectAsync(cancellation);
-        return await connection.CreateChannelAsync(
-            new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),
-            cancellation);
+        var options = new CreateChannelOptions(
+            publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true);
+        try
+        {
+            return await connection.CreateChannelAsync(options, cancellation);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            await AbandonConnectionAsync();
+            throw;
+        }
     }
+
+    /// <summary>
+    /// Closes a connection on which the broker gave no answer in time, with all its channels; the next use makes a new
+    /// one. Such a connection can stay open for good. One that is blocked by an alarm is kept: a new one would be too.
+    /// </summary>
+    internal Task AbandonConnectionAsync() => _isBlocked ? Task.CompletedTask : CloseAsync();
 
     /// <summary>
     /// Declares a quorum queue that keeps a message however often it is given back: the last place of what failed.
@@ -86,13 +106,20 @@ public sealed class Broker(IConfiguration configuration, ServiceIdentity identit
     /// <summary>Closes the connection.</summary>
     public async ValueTask DisposeAsync()
     {
-        if (_connection is not null)
-        {
-            await _connection.DisposeAsync();
-        }
-
+        await CloseAsync();
         _connecting.Dispose();
         _inspecting.Dispose();
+    }
+
+    // Closing throws if the broker does not answer it either.
+    private Task CloseAsync() => Interlocked.Exchange(ref _connection, null) is { } connection
+        ? Task.WhenAny(connection.DisposeAsync().AsTask())
+        : Task.CompletedTask;
+
+    private Task NoteBlocked(bool isBlocked)
+    {
+        _isBlocked = isBlocked;
+        return Task.CompletedTask;
     }
 
     private async Task<IConnection> ConnectAsync(CancellationToken cancellation)
@@ -110,11 +137,7 @@ public sealed class Broker(IConfiguration configuration, ServiceIdentity identit
                 return opened;
             }
 
-            if (_connection is not null)
-            {
-                await _connection.DisposeAsync();
-            }
-
+            await CloseAsync();
             var factory = new ConnectionFactory
             {
                 Uri = MessagingExtensions.BrokerAddress(configuration),
@@ -123,8 +146,11 @@ public sealed class Broker(IConfiguration configuration, ServiceIdentity identit
                 RequestedConnectionTimeout = TimeSpan.FromSeconds(3),
                 ClientProvidedName = $"{identity.Name} inspection",
             };
-            _connection = await factory.CreateConnectionAsync(cancellation);
-            return _connection;
+            var connection = await factory.CreateConnectionAsync(cancellation);
+            _isBlocked = false;
+            connection.ConnectionBlockedAsync += (_, _) => NoteBlocked(true);
+            connection.ConnectionUnblockedAsync += (_, _) => NoteBlocked(false);
+            return _connection = connection;
         }
         finally
         {

@@ -196,7 +196,16 @@ internal sealed partial class OutboxRelay(
         await using var connection = transaction.Connection!;
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(_publishTimeout);
-        await publisher.PublishAsync(rows, _bundled, clock.GetUtcNow(), timeout.Token);
+        try
+        {
+            await publisher.PublishAsync(rows, _bundled, clock.GetUtcNow(), timeout.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            await broker.AbandonConnectionAsync();
+            throw new TimeoutException($"The broker confirmed nothing in {_publishTimeout.TotalSeconds:0} seconds.");
+        }
+
         await transaction.CommitAsync(cancellation);
         _published.Add(rows.Count);
     }

@@ -146,6 +146,25 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
     }
 
     [Fact]
+    public async Task A_connection_that_stays_open_but_confirms_nothing_is_replaced()
+    {
+        var broker = fixture.Broker;
+        using var proxy = new StallingProxy(broker.Address, "application/vnd.masstransit"u8.ToArray());
+        var (service, database) = await ingestion.StartAloneAsync(proxy.Address, ("Messaging:Subscribers:0", _queue));
+        await using var stopping = service;
+        await using var closing = database;
+        var received = new ConcurrentDictionary<Guid, int>();
+        var bus = await SubscribeAsync(broker.Address, received);
+
+        await IngestionFixture.SendAsync(service, "/v1/track", IngestionFixture.View("stalled"));
+
+        // Only after two minutes without a heartbeat would the broker close the connection itself.
+        await Eventually.BeTrueAsync(() => Task.FromResult(proxy.HasStalled));
+        await Eventually.BeTrueAsync(() => Task.FromResult(!received.IsEmpty), seconds: 90);
+        await bus.StopAsync();
+    }
+
+    [Fact]
     public async Task What_comes_without_a_notification_is_published_too()
     {
         var database = await ingestion.CreateDatabaseAsync();
