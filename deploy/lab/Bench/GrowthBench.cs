@@ -17,6 +17,7 @@ internal sealed class GrowthBench
     private const int Lanes = 16;
     private const int MostCustomers = 2_000;
     private const int CustomersMeasured = 50;
+    private const int ShopsMeasured = 5;
     private const double EventsOfCustomer = 90;
     private const string Customers = "select customer_id from profiling.profiles order by md5(customer_id) limit 500";
 
@@ -49,7 +50,12 @@ internal sealed class GrowthBench
     public static async Task<IReadOnlyList<BenchResult>> RunAsync(
         int events, int times, Action<string> report, CancellationToken cancellation)
     {
-        var options = new FaultOptions { Folder = Repository.FaultInstance };
+        // Code is optimised after a few calls: else the short history would pay for it, and hide what grows.
+        var options = new FaultOptions
+        {
+            Folder = Repository.FaultInstance,
+            Variables = new Dictionary<string, string> { ["DOTNET_TC_CallCountThreshold"] = "8" },
+        };
         try
         {
             report($"starting a system of its own in {options.Folder}");
@@ -88,7 +94,12 @@ internal sealed class GrowthBench
         report("measuring");
         var jobs = await JobTimes.ReadAsync(_trial.Client, cancellation);
         var bare = await BareEndpoint.MeasureAsync(_target.Address, perSecond: 0, Lanes, cancellation);
-        var shop = await _shop.RunAsync(CustomersMeasured, _ => { }, cancellation);
+        var shops = new List<IReadOnlyDictionary<string, double>>();
+        while (shops.Count < ShopsMeasured)
+        {
+            shops.Add((await _shop.RunAsync(CustomersMeasured, _ => { }, cancellation)).Metrics);
+        }
+
         var cursors = await ListAsync(Cursors, cancellation);
         var customers = await ListAsync(Customers, cancellation);
 
@@ -104,7 +115,7 @@ internal sealed class GrowthBench
 
         var asked = new Dictionary<string, double>
         {
-            ["event"] = shop.Metrics["cpuMicrosecondsPerEvent"],
+            ["event"] = shops.Select(shop => shop["cpuMicrosecondsPerEvent"]).Order().ElementAt(ShopsMeasured / 2),
             ["features"] = await Read("feature-store", n => $"/v1/features/customer/{Customer(n)}", 500),
             ["profile"] = await Read("profiling", n => $"/v1/customers/{Customer(n)}/profile", 500),
             ["recommendations"] = await Read(
@@ -117,7 +128,7 @@ internal sealed class GrowthBench
             ["logPage"] = await Read("ingestion", n => $"/v1/log?limit=100&after={cursors[n % cursors.Length]}", 100),
         };
         return new GrowthCosts(
-            shop.Metrics["events"],
+            shops.Sum(shop => shop["events"]),
             bare.Sent / bare.Seconds,
             asked,
             (await JobTimes.ReadAsync(_trial.Client, cancellation)).MeansSince(jobs));

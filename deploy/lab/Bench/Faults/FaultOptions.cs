@@ -38,4 +38,7 @@ internal sealed record FaultOptions
 
     /// <summary>True: the services' programs are taken as they were built.</summary>
     public bool Built { get; init; }
+
+    /// <summary>More variables for every service.</summary>
+    public IReadOnlyDictionary<string, string> Variables { get; init; } = new Dictionary<string, string>();
 }

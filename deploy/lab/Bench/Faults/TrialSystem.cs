@@ -54,12 +54,13 @@ internal sealed class TrialSystem : IDisposable
 
         var instance = new InstanceDirectory(options.Folder);
         var system = new EcomSystem(instance);
-        var up = new UpOptions
+        var variables = new Dictionary<string, string>(options.Variables);
+        if (options.InboxOff)
         {
-            Built = true,
-            OwnServers = true,
-            Variables = options.InboxOff ? new Dictionary<string, string> { [InboxSwitch] = "1" } : [],
-        };
+            variables[InboxSwitch] = "1";
+        }
+
+        var up = new UpOptions { Built = true, OwnServers = true, Variables = variables };
         await system.UpAsync(up, report, cancellation);
         return new TrialSystem(instance, system);
     }
