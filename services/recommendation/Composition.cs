@@ -66,7 +66,9 @@ internal static class Composition
         builder.Services.AddSingleton<RatingStore>();
         builder.Services.AddSingleton<AnswerStore>();
         builder.Services.AddSingleton<ListStore>();
+        builder.Services.AddSingleton<RecentWrites>();
         builder.Services.AddSingleton<ImportedVisitors>();
+        builder.Services.AddSingleton<RedisErasure>();
         builder.Services.AddSingleton<ListMaker>();
         builder.Services.AddSingleton<RecentlyShown>();
         builder.Services.AddSingleton<Recommendations>();
@@ -99,6 +101,7 @@ internal static class Composition
         builder.Services.AddHostedService<PopularJob>();
         builder.Services.AddHostedService<SegmentJob>();
         builder.Services.AddHostedService<TogetherJob>();
+        builder.Services.AddSingleton<ListRepair>();
         builder.Services.AddHostedService<RefreshJob>();
         builder.Services.AddHostedService<ImportJob>();
     }

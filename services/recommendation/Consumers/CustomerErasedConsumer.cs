@@ -13,13 +13,9 @@ internal sealed class CustomerErasedConsumer(
     OutcomeStore outcomes,
     ExposureStore exposures,
     SampleStore samples,
-    ListStore lists,
-    ImportedVisitors imported,
-    GenerationStore generations)
+    RedisErasure redis)
     : IConsumer<CustomerErased>
 {
-    private const int KeptGenerations = 20;
-
     public async Task Consume(ConsumeContext<CustomerErased> context)
     {
         var customer = context.Message.CustomerId;
@@ -28,8 +24,6 @@ internal sealed class CustomerErasedConsumer(
         await outcomes.EraseAsync(gone, context.CancellationToken);
         await exposures.EraseAsync(gone, context.CancellationToken);
         await samples.EraseAsync(gone, context.CancellationToken);
-        await imported.EraseAsync(gone);
-        var known = await generations.ReadAllAsync(KeptGenerations, context.CancellationToken);
-        await lists.EraseAsync(gone, known.Select(generation => generation.Number));
+        await redis.EraseAsync(gone, context.CancellationToken);
     }
 }

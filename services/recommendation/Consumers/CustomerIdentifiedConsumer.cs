@@ -28,7 +28,7 @@ internal sealed class CustomerIdentifiedConsumer(
         // Of a redelivered message too: it may have been interrupted here.
         string[] both = [Visitor.Customer(identified.CustomerId), Visitor.Anonymous(anonymousId)];
         await (identified.Backfill
-            ? imported.AddAsync(both)
+            ? imported.AddAsync(both, context.CancellationToken)
             : reactions.ApplyAsync(both, context.CancellationToken));
     }
 }

@@ -34,7 +34,8 @@ internal sealed class InteractionsRecordedConsumer(
             context.CancellationToken);
 
         // Carts before the message is acknowledged; lists may follow a little later.
-        await imported.AddAsync([.. interactions.Where(item => item.Backfill).Select(VisitorOf).Distinct()]);
+        await imported.AddAsync(
+            [.. interactions.Where(item => item.Backfill).Select(VisitorOf).Distinct()], context.CancellationToken);
         var live = interactions.Where(item => !item.Backfill).SelectMany(ToTouches).ToArray();
         var carried = live.Where(touch => touch.IsOfCart).Select(touch => touch.Visitor)
             .Concat(interactions.Where(item => !item.Backfill && ShowsWholeCart(item)).Select(VisitorOf))

@@ -48,7 +48,7 @@ internal sealed class OrderPlacedConsumer(
         if (visitor is not null)
         {
             await (order.Backfill
-                ? imported.AddAsync([visitor])
+                ? imported.AddAsync([visitor], context.CancellationToken)
                 : ReactAsync(visitor, order.PlacedAt, context.CancellationToken));
         }
     }

@@ -11,13 +11,15 @@ namespace Ecom.Recommendation.Jobs;
 /// <summary>
 /// Makes a wanted generation: a list for every customer and every browser seen lately, similar products for every
 /// product; then serves it. Progress is saved after each batch of visitors, so that it continues where it stopped, on
-/// this replica or another. What Redis lost is rebuilt at once, from the start.
+/// this replica or another. What Redis lost is repaired at once, or else rebuilt from the start.
 /// </summary>
 internal sealed partial class RefreshJob(
     GenerationStore generations,
     VisitorStore visitors,
     ListStore lists,
     ListMaker maker,
+    ListRepair repair,
+    RedisErasure erasure,
     RedisEpoch epochs,
     ArtefactCache artefacts,
     IOptions<RecommendationOptions> options,
@@ -30,13 +32,30 @@ internal sealed partial class RefreshJob(
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        if (await ReadEpochAsync() is not { } epoch)
+        if (await epochs.TryReadAsync() is not { } ofRedis)
         {
             return;
         }
 
         await DropOldAsync(cancellation);
-        var wanted = await generations.ReadWantedAsync(cancellation) ?? await RequestIfNeededAsync(epoch, cancellation);
+        var epoch = CompactList.InEpoch(ofRedis);
+        var current = await generations.ReadCurrentAsync(cancellation);
+        var isLost = current is not null && current.Epoch != epoch;
+        if (!isLost)
+        {
+            await repair.KeepPositionAsync(current, ofRedis, cancellation);
+        }
+        else if (await repair.TryAsync(current!, ofRedis, cancellation))
+        {
+            isLost = false;
+        }
+        else
+        {
+            await erasure.EraseAgainAsync(cancellation);
+        }
+
+        var wanted = await generations.ReadWantedAsync(cancellation)
+            ?? (current is null ? null : await RequestIfNeededAsync(current, isLost, cancellation));
         if (wanted is not null)
         {
             await MakeAsync(
@@ -138,14 +157,9 @@ internal sealed partial class RefreshJob(
         }
     }
 
-    private async Task<Generation?> RequestIfNeededAsync(string epoch, CancellationToken cancellation)
+    private async Task<Generation?> RequestIfNeededAsync(
+        Generation current, bool isLost, CancellationToken cancellation)
     {
-        if (await generations.ReadCurrentAsync(cancellation) is not { } current)
-        {
-            return null;
-        }
-
-        var isLost = current.Epoch != epoch;
         if (isLost)
         {
             LogLost(current.Number);

@@ -86,6 +86,12 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
         return wanted with { Epoch = epoch, CustomerCursor = string.Empty, Customers = 0, Products = 0 };
     }
 
+    /// <summary>Notes that a generation lacks nothing in a new epoch of Redis.</summary>
+    public Task MarkWholeAsync(long generation, string epoch, CancellationToken cancellation) => database.ExecuteAsync(
+        "update generations set epoch = @epoch where generation = @generation",
+        new { generation, epoch },
+        cancellation);
+
     /// <summary>Saves how far the lists of customers are, so that another replica can continue from there.</summary>
     /// <returns>False when the generation is no longer wanted: stop.</returns>
     public async Task<bool> SaveProgressAsync(
@@ -245,7 +251,7 @@ internal sealed record Generation
     [System.Text.Json.Serialization.JsonIgnore]
     public string? EventWeights { get; init; }
 
-    /// <summary>The epoch of Redis that the lists were begun in; null before that.</summary>
+    /// <summary>The epoch of Redis that the lists were begun or repaired in; null before that.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public string? Epoch { get; init; }
 }

@@ -7,20 +7,21 @@ namespace Ecom.Recommendation.Storage;
 /// Visitors whose imported history is in the tables, but not yet in the values that answers are made of.
 /// </summary>
 /// <remarks>
-/// They are in Redis next to those values, and are lost only with them: then all are rebuilt. Visitors who are taken
-/// lie apart from those who come, so that nothing that happens meanwhile is forgotten.
+/// They are in Redis next to those values, and are lost and restored with them. Visitors who are taken lie apart from
+/// those who come, so that nothing that happens meanwhile is forgotten.
 /// </remarks>
-internal sealed class ImportedVisitors(IConnectionMultiplexer redis, TimeProvider clock)
+internal sealed class ImportedVisitors(IConnectionMultiplexer redis, RecentWrites recent, TimeProvider clock)
 {
     // One hash tag: a cluster renames within a slot only.
     private const string WaitingKey = "recommendation:{imported}:waiting";
     private const string TakenKey = "recommendation:{imported}:taken";
 
     /// <summary>Notes visitors; what was imported of them must be in the tables.</summary>
-    public async Task AddAsync(IReadOnlyCollection<string> visitors)
+    public async Task AddAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation)
     {
         if (visitors.Count > 0)
         {
+            await recent.NoteImportedAsync(visitors, cancellation);
             var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
             using var span = RedisSpans.Start("ZADD");
             await redis.GetDatabase().SortedSetAddAsync(

@@ -76,17 +76,22 @@ internal sealed class VisitorStore
                 limit @count))
             """;
 
-        return ReadAsync(Wanted, "left join visitor_segments", new { after, seenSince, count }, cancellation);
+        return ReadAsync(
+            Histories(Wanted, "left join visitor_segments"), new { after, seenSince, count }, cancellation);
     }
 
-    /// <summary>Histories of some visitors; one without history is missing, unless the segment is known.</summary>
+    /// <summary>
+    /// Histories of some visitors, whose values are about to be written: they count as <see cref="RecentWrites"/>. One
+    /// without history is missing, unless the segment is known.
+    /// </summary>
     public Task<VisitorHistories> ReadAsync(
-        IReadOnlyCollection<string> visitors, DateTimeOffset seenSince, CancellationToken cancellation) =>
-        ReadAsync(
-            "visitor = any(@Visitors)",
-            "full join (select * from visitor_segments where visitor = any(@Visitors))",
-            new { Visitors = visitors.ToArray(), seenSince },
-            cancellation);
+        IReadOnlyCollection<string> visitors, DateTimeOffset seenSince, CancellationToken cancellation)
+    {
+        var histories = Histories(
+            "visitor = any(@Visitors)", "full join (select * from visitor_segments where visitor = any(@Visitors))");
+        return ReadAsync(
+            $"{histories}; {RecentWrites.Note}", new { Visitors = visitors.ToArray(), seenSince }, cancellation);
+    }
 
     /// <summary>Deletes a customer and their browsers, and remembers that they are gone.</summary>
     /// <returns>The visitors that were deleted.</returns>
@@ -94,7 +99,8 @@ internal sealed class VisitorStore
         InboxEntry message, string customerId, IReadOnlyCollection<string> anonymousIds, CancellationToken cancellation)
     {
         const string Browsers = "delete from identities where customer_id = @customerId returning anonymous_id";
-        const string Delete = """
+        const string Delete = $"""
+            {RecentWrites.Erase};
             delete from visitor_products where visitor = any(@Visitors);
             delete from visitor_segments where visitor = any(@Visitors);
             update bought_orders set visitor = null where visitor = any(@Visitors);
@@ -156,11 +162,10 @@ internal sealed class VisitorStore
 
     // The ticket is taken before the histories are read, each statement seeing what is committed by then: whoever has a
     // higher ticket has seen at least as much.
-    private async Task<VisitorHistories> ReadAsync(
-        string wanted, string segments, object parameters, CancellationToken cancellation)
+    private static string Histories(string wanted, string segments)
     {
         const string IsLiked = $"not {IsDisliked} and last_at > '-infinity'";
-        var sql = $$"""
+        return $$"""
             select nextval('tickets');
             with histories as (
                 select visitor,
@@ -189,7 +194,10 @@ internal sealed class VisitorStore
             from histories {{segments}} as segments using (visitor)
             order by visitor
             """;
+    }
 
+    private async Task<VisitorHistories> ReadAsync(string sql, object parameters, CancellationToken cancellation)
+    {
         await using var connection = await _database.OpenConnectionAsync(cancellation);
         await using var results = await connection.QueryMultipleAsync(sql, parameters, cancellation);
         var ticket = await results.ReadSingleAsync<long>();

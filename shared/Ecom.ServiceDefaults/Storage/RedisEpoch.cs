@@ -1,3 +1,4 @@
+using System.Globalization;
 using StackExchange.Redis;
 
 namespace Ecom.ServiceDefaults.Storage;
@@ -63,6 +64,36 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
     /// <exception cref="RedisException">Redis, or a primary of its cluster, cannot be reached.</exception>
     public async Task<IEnumerable<IServer>> FindServersAsync() =>
         (await ReadPrimariesAsync()).Primaries.Select(primary => primary.Server);
+
+    /// <summary>Notes a number on each primary, behind all that was written to it in this epoch.</summary>
+    /// <param name="key">A key of the service, without a hash tag.</param>
+    /// <param name="number">The number.</param>
+    /// <param name="lifetime">How long it stays.</param>
+    /// <param name="epoch">The epoch; in another one nothing is noted.</param>
+    /// <returns>Whether all primaries took it.</returns>
+    public async Task<bool> TryNoteAsync(string key, long number, TimeSpan lifetime, string epoch) =>
+        await TryReadPrimariesAsync() is { IsSettled: true } now
+        && now.Epoch == epoch
+        && (await Task.WhenAll(now.Primaries.Select(primary =>
+            primary.NoteAsync(key + primary.Suffix, number, lifetime, epoch)))).All(isNoted => isNoted);
+
+    /// <summary>
+    /// The smallest number of <see cref="TryNoteAsync"/> on any primary, and its epoch: Redis has all that was written
+    /// in that epoch before the number.
+    /// </summary>
+    /// <returns>Null if a primary has none, or one of another epoch, or if slots were moved since.</returns>
+    /// <exception cref="RedisException">Redis, or a primary of its cluster, cannot be reached.</exception>
+    public async Task<(long Number, string Epoch)?> FindNotedAsync(string key)
+    {
+        var now = await ReadPrimariesAsync();
+        var values = await Task.WhenAll(
+            now.Primaries.Select(primary => redis.GetDatabase().StringGetAsync(key + primary.Suffix)));
+        var noted = Array.ConvertAll(values, value => value.ToString().Split(' '));
+        return noted.Select(one => one.ElementAtOrDefault(1)).Distinct().ToArray() is [{ } epoch]
+            && HaveSameSlots(epoch, now.Epoch)
+                ? (noted.Min(one => long.Parse(one[0], CultureInfo.InvariantCulture)), epoch)
+                : null;
+    }
 
     /// <summary>Whether the slots were divided in the same way in two epochs; always so without a cluster.</summary>
     internal static bool HaveSameSlots(string one, string other) =>

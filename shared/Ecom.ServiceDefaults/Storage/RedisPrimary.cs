@@ -10,7 +10,7 @@ namespace Ecom.ServiceDefaults.Storage;
 /// <param name="Marker">What the marker held.</param>
 internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, RedisKey MarkerKey, string Marker)
 {
-    // Answers 1 when the append-only file must be rewritten before, else 0.
+    // Answers 1 when it is noted, 2 when the append-only file must be rewritten before, else 0.
     private const string Note = """
         local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')
         if run ~= ARGV[1] or redis.call('GET', KEYS[1]) ~= ARGV[2] then return 0 end
@@ -19,13 +19,13 @@ internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, R
             local file = redis.call('INFO', 'persistence')
             local function says(what) return string.find(file, what, 1, true) end
             if says('aof_enabled:1') and says('aof_last_rewrite_time_sec:-1') then
-                return says('aof_rewrite_in_progress:0') and 1 or 0
+                return says('aof_rewrite_in_progress:0') and 2 or 0
             elseif says('aof_enabled:1') and not says('aof_last_bgrewrite_status:ok') then
                 return 0
             end
         end
         redis.call('SET', KEYS[2], ARGV[4] .. ' ' .. ARGV[3], 'PX', ARGV[5])
-        return 0
+        return 1
         """;
 
     /// <summary>
@@ -40,13 +40,14 @@ internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, R
     /// <param name="number">The number.</param>
     /// <param name="lifetime">How long the key stays.</param>
     /// <param name="epoch">The epoch with which this primary was found.</param>
-    public async Task NoteAsync(RedisKey key, long number, TimeSpan lifetime, string epoch)
+    /// <returns>Whether it was noted.</returns>
+    public async Task<bool> NoteAsync(RedisKey key, long number, TimeSpan lifetime, string epoch)
     {
-        var needsRewrite = (bool)await Server.Multiplexer.GetDatabase().ScriptEvaluateAsync(
+        var answer = (int)await Server.Multiplexer.GetDatabase().ScriptEvaluateAsync(
             Note, [MarkerKey, key], [Run, Marker, epoch, number, (long)lifetime.TotalMilliseconds]);
-        if (!needsRewrite)
+        if (answer != 2)
         {
-            return;
+            return answer == 1;
         }
 
         try
@@ -57,6 +58,8 @@ internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, R
         {
             // Another service was quicker, or it is not permitted.
         }
+
+        return false;
     }
 }
 

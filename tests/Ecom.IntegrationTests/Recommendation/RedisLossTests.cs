@@ -1,0 +1,131 @@
+using Dapper;
+using Ecom.Contracts.Customers;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Storage;
+using Ecom.ServiceDefaults.Storage;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using StackExchange.Redis;
+using Xunit;
+using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
+
+namespace Ecom.IntegrationTests.Recommendation;
+
+/// <summary>Redis comes back without its last moments.</summary>
+public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+{
+    private readonly DateTimeOffset _now = DateTimeOffset.UtcNow;
+    private OwnRedis _redis = null!;
+    private RecommendationHost _host = null!;
+    private Dictionary<string, byte[]> _copy = [];
+
+    private IDatabase Redis => Get<IConnectionMultiplexer>().GetDatabase();
+
+    public async Task InitializeAsync()
+    {
+        _redis = await backends.StartOwnRedisAsync();
+        _host = await StartAsync(
+            backends,
+            null,
+            ("ConnectionStrings:Redis", _redis.Configuration),
+            ("Recommendation:ImportPause", "00:05:00"));
+        await _host.SendCatalogueAsync(Product("a"), Product("b"), Product("c"), Product("d"));
+        await _host.PublishAsync(Order("ann", null, _now, ("a", 1)));
+        await _host.PublishAsync(Order("bob", null, _now, ("c", 1)));
+        await _host.ConsumedAsync();
+        await _host.PromoteAsync(["a", "b", "c"], ["a", "b"], ["c", "d"]);
+        await Eventually.BeTrueAsync(() => Redis.KeyExistsAsync("recommendation:position:1"));
+        _copy = _redis.ReadFiles();
+    }
+
+    public async Task DisposeAsync() => await _host.DisposeAsync();
+
+    [Fact]
+    public async Task What_was_written_since_its_position_is_made_again_in_the_same_generation()
+    {
+        await _host.PublishAsync(Order("ann", null, _now, ("b", 1)));
+        await _host.PublishAsync(Order("cy", null, _now, ("d", 1)) with { Backfill = true });
+        await _host.ConsumedAsync();
+        await _host.AskAsync("customerId=ann", answer => answer.Items is [{ ProductId: "c", Source: "personal" }, ..]);
+
+        Assert.Equal(1, await LoseAndRecoverAsync());
+
+        Assert.Equal(["c", "d"], (await _host.AskAsync("customerId=ann")).Products);
+        Assert.NotNull(await Redis.SortedSetScoreAsync("recommendation:{imported}:waiting", "c:cy"));
+    }
+
+    [Fact]
+    public async Task All_lists_are_made_again_when_the_database_lost_what_was_written()
+    {
+        await _host.PublishAsync(Order("ann", null, _now, ("b", 1)));
+        await _host.ConsumedAsync();
+
+        // As a crash of PostgreSQL does.
+        await ExecuteAsync("delete from recent_writes");
+
+        Assert.Equal(2, await LoseAndRecoverAsync());
+        Assert.Equal(["c", "d"], (await _host.AskAsync("customerId=ann")).Products);
+    }
+
+    [Fact]
+    public async Task The_list_of_an_erased_customer_is_not_served_again()
+    {
+        await _host.PublishAsync(
+            new CustomerErased { EventId = Guid.NewGuid(), CustomerId = "bob", RequestedAt = _now, PartitionKey = "" });
+        await _host.ConsumedAsync();
+
+        Assert.Equal(2, await LoseAndRecoverAsync());
+        Assert.False(await Redis.KeyExistsAsync("recommendation:visitor:{c:bob}"));
+        Assert.False(await Redis.KeyExistsAsync("recommendation:list:1:{c:bob}"));
+    }
+
+    [Fact]
+    public async Task A_position_tells_of_later_visitors_only_and_for_some_minutes()
+    {
+        var paused = await PausedJob.BeginAsync(_host.Service, "refresh");
+        var recent = Get<RecentWrites>();
+        await ExecuteAsync("""
+            insert into recent_writes (at, visitors)
+            values (now() - interval '1 minute', '{c:earlier}'), (now() - interval '5 seconds', '{c:under-way}')
+            """);
+        var position = await recent.AddPositionAsync(default);
+        await recent.NoteImportedAsync(["c:later"], default);
+
+        var written = await recent.ReadSinceAsync(position, default);
+
+        Assert.Contains(new RecentWrite("c:under-way", Imported: false), written!);
+        Assert.Contains(new RecentWrite("c:later", Imported: true), written!);
+        Assert.DoesNotContain(written!, write => write.Visitor == "c:earlier");
+
+        await ExecuteAsync("update recent_writes set at = at - interval '3 minutes'");
+        await recent.AddPositionAsync(default);
+        Assert.Null(await recent.ReadSinceAsync(position - TimeSpan.FromMinutes(3).Ticks, default));
+        await paused.EndAsync();
+    }
+
+    // Returns the generation that serves when nothing is lost any more.
+    private async Task<long> LoseAndRecoverAsync()
+    {
+        var before = await Get<RedisEpoch>().ReadAsync();
+        await _redis.KillAsync();
+        _redis.ReplaceFiles(_copy);
+        await _redis.StartAsync();
+        var epoch = await Eventually.ReadAsync(Get<RedisEpoch>().TryReadAsync, now => now is not null && now != before);
+        var whole = await Eventually.ReadAsync(
+            () => Get<GenerationStore>().ReadCurrentAsync(default),
+            current => current?.Epoch == CompactList.InEpoch(epoch!));
+        await Eventually.BeTrueAsync(() => Task.FromResult(
+            Get<CurrentModel>() is { IsLost: false } model && model.Served?.Generation.Number == whole!.Number));
+        return whole!.Number;
+    }
+
+    private async Task ExecuteAsync(string sql)
+    {
+        await using var connection = await _host.ConnectAsync();
+        await connection.ExecuteAsync(sql);
+    }
+
+    private T Get<T>()
+        where T : notnull => _host.Service.Services.GetRequiredService<T>();
+}
