@@ -29,6 +29,7 @@ internal static class DownCommand
             await EcomSystem.OfCheckout().DownAsync(purge, report, cancellation);
             await TestInfrastructure.StopAsync(purge, report, cancellation);
             await EcomSystem.RemoveAsync(Repository.FaultInstance, cancellation);
+            await EcomSystem.RemoveAsync(Repository.ComparedInstance, cancellation);
         });
         return 0;
     }

@@ -25,6 +25,9 @@ internal static class Repository
     /// <summary>The system that <c>./ecom bench faults</c> breaks.</summary>
     public static string FaultInstance => Path.Combine(Root, ".local", "faults");
 
+    /// <summary>The system with the short history in <c>./ecom bench growth</c>.</summary>
+    public static string ComparedInstance => Path.Combine(Root, ".local", "compared");
+
     private static string? Find(string folder)
     {
         for (var at = new DirectoryInfo(folder); at is not null; at = at.Parent)

@@ -1,7 +1,7 @@
 namespace Ecom.Lab.Bench;
 
 /// <summary>What everything cost with one length of history.</summary>
-/// <param name="Events">Events that measuring added.</param>
+/// <param name="Events">Length of the history.</param>
 /// <param name="BarePerSecond">How fast the machine was.</param>
 /// <param name="Microseconds">Processor time of one of each kind.</param>
 /// <param name="JobMilliseconds">How long each job took, on average.</param>
@@ -16,12 +16,15 @@ internal sealed record GrowthCosts(
     // A job that finds nothing to do takes some milliseconds, more or less.
     private const double NoticedMilliseconds = 20;
 
-    /// <summary>Jobs that took long enough to be compared.</summary>
-    public string[] NoticedJobs() =>
-        [.. JobMilliseconds.Where(job => job.Value >= NoticedMilliseconds).Select(job => job.Key)];
+    /// <summary>Jobs that also ran with a shorter history, and took long enough to be compared.</summary>
+    public string[] NoticedJobs(GrowthCosts before) =>
+    [
+        .. JobMilliseconds.Keys.Intersect(before.JobMilliseconds.Keys)
+            .Where(job => JobMilliseconds[job] >= NoticedMilliseconds),
+    ];
 
     /// <summary>These costs, with their growth since a shorter history.</summary>
-    public BenchResult ToResult(double history, GrowthCosts before, string[] jobs)
+    public BenchResult ToResult(GrowthCosts before, string[] jobs)
     {
         var growth = Microseconds.ToDictionary(
             cost => cost.Key, cost => cost.Value / Math.Max(1, before.Microseconds[cost.Key]));
@@ -34,10 +37,9 @@ internal sealed record GrowthCosts(
             Bench = "growth",
             Metrics = Microseconds
                 .Select(cost => KeyValuePair.Create($"{cost.Key}CpuMicroseconds", Math.Round(cost.Value)))
-                .Concat(jobs.Select(job => KeyValuePair.Create(
-                    $"{job} ms", Math.Round(JobMilliseconds.GetValueOrDefault(job)))))
+                .Concat(jobs.Select(job => KeyValuePair.Create($"{job} ms", Math.Round(JobMilliseconds[job]))))
                 .Concat(rows)
-                .Prepend(KeyValuePair.Create("events", Math.Round(history)))
+                .Prepend(KeyValuePair.Create("events", Math.Round(Events)))
                 .ToDictionary(),
             Yardstick = new Dictionary<string, double> { ["requestsPerSecond"] = Math.Round(BarePerSecond) },
             Ratio = Math.Round(growth.Values.Max(), 2),
@@ -46,5 +48,5 @@ internal sealed record GrowthCosts(
         };
     }
 
-    private double MillisecondsOf(string job) => Math.Max(NoticedMilliseconds, JobMilliseconds.GetValueOrDefault(job));
+    private double MillisecondsOf(string job) => Math.Max(NoticedMilliseconds, JobMilliseconds[job]);
 }
