@@ -9,6 +9,7 @@ using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Privacy;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.ServiceDefaults.Webhooks;
 using Microsoft.Extensions.Options;
@@ -67,6 +68,7 @@ internal static class Composition
         builder.Services.AddSingleton<CustomerHistory>();
         builder.Services.AddSingleton<ChangedCustomers>();
         builder.Services.AddSingleton<Erasure>();
+        builder.Services.AddSingleton<ReturnedIds>();
         builder.Services.AddSingleton<ProfileStore>();
         builder.Services.AddSingleton<ProfileCache>();
         builder.Services.AddSingleton<SegmentStore>();

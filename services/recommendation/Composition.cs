@@ -8,6 +8,7 @@ using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Privacy;
 using Ecom.ServiceDefaults.Storage;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
@@ -69,6 +70,7 @@ internal static class Composition
         builder.Services.AddSingleton<RecentWrites>();
         builder.Services.AddSingleton<ImportedVisitors>();
         builder.Services.AddSingleton<RedisErasure>();
+        builder.Services.AddSingleton<ReturnedIds>();
         builder.Services.AddSingleton<ListMaker>();
         builder.Services.AddSingleton<RecentlyShown>();
         builder.Services.AddSingleton<Recommendations>();

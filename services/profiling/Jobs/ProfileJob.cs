@@ -16,6 +16,7 @@ internal sealed class ProfileJob(
     ChangedCustomers customers,
     ProfileStore profiles,
     ProfileCache cache,
+    Erasure erasure,
     RedisEpoch epochs,
     SegmentStore store,
     CurrentSegments segments,
@@ -71,7 +72,13 @@ internal sealed class ProfileJob(
         // A profile that lost its last change looks like any other.
         if (await epochs.TryReadAsync() is { } epoch && epoch != _epoch)
         {
-            await customers.MarkLostAsync(epoch, cancellation);
+            if (await customers.AreLostAsync(epoch, cancellation))
+            {
+                // Before the new epoch is noted, so that a failure here is tried again.
+                await erasure.EraseAgainAsync(cancellation);
+                await customers.MarkLostAsync(epoch, cancellation);
+            }
+
             _epoch = epoch;
         }
 

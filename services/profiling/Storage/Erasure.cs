@@ -5,7 +5,7 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>Forgets a customer; their orders stay as baskets of nobody.</summary>
-internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased)
+internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased, ReturnedIds returned, ProfileCache cache)
 {
     /// <summary>
     /// Deletes everything about a customer, and what was done in their browsers while nobody had signed in. When it
@@ -57,5 +57,16 @@ internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased)
         ];
         await connection.ExecuteAsync(History, new { customerId, browsers, owners }, cancellation);
         await connection.ExecuteAsync(Profile, new { customerId }, cancellation);
+    }
+
+    /// <summary>Deletes erased customers who came back with an older state of Redis.</summary>
+    public async Task EraseAgainAsync(CancellationToken cancellation)
+    {
+        var back = returned.FindAsync(ProfileCache.ProfilePrefix, cancellation)
+            .Concat(returned.FindAsync(ProfileCache.PredictionPrefix, cancellation));
+        await foreach (var customers in back)
+        {
+            await Task.WhenAll(customers.Select(cache.DeleteAsync));
+        }
     }
 }

@@ -9,6 +9,9 @@ namespace Ecom.Profiling.Storage;
 /// </summary>
 internal sealed class ProfileCache(IConnectionMultiplexer redis)
 {
+    public const string ProfilePrefix = "profiling:profile:";
+    public const string PredictionPrefix = "profiling:prediction:";
+
     /// <returns>
     /// Null if it is not there, if another release wrote it in a form that is not known here, and while Redis is down.
     /// </returns>
@@ -65,7 +68,7 @@ internal sealed class ProfileCache(IConnectionMultiplexer redis)
             database.KeyDeleteAsync(Key(customerId)), database.KeyDeleteAsync(PredictionKey(customerId)));
     }
 
-    private static RedisKey Key(string customerId) => $"profiling:profile:{{{customerId}}}";
+    private static RedisKey Key(string customerId) => $"{ProfilePrefix}{{{customerId}}}";
 
-    private static RedisKey PredictionKey(string customerId) => $"profiling:prediction:{{{customerId}}}";
+    private static RedisKey PredictionKey(string customerId) => $"{PredictionPrefix}{{{customerId}}}";
 }

@@ -30,6 +30,8 @@ internal sealed partial class RefreshJob(
 {
     private const int BatchSize = 500;
 
+    private string? _erasedIn;
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (await epochs.TryReadAsync() is not { } ofRedis)
@@ -49,9 +51,12 @@ internal sealed partial class RefreshJob(
         {
             isLost = false;
         }
-        else
+
+        // Without a generation nothing tells whether Redis has gone back.
+        if ((isLost || current is null) && ofRedis != _erasedIn)
         {
             await erasure.EraseAgainAsync(cancellation);
+            _erasedIn = ofRedis;
         }
 
         var wanted = await generations.ReadWantedAsync(cancellation)

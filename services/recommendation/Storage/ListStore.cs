@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Ecom.Recommendation.Lists;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.ServiceDefaults.Telemetry;
@@ -22,10 +21,12 @@ internal sealed partial class ListStore(
     TimeProvider clock,
     ILogger<ListStore> logger)
 {
+    /// <summary>Starts the key that every visitor has of whom Redis holds anything.</summary>
+    public const string StatePrefix = "recommendation:visitor:";
+
     private const string PopularKey = "recommendation:popular";
     private const string TrendingKey = "recommendation:trending";
     private const string SegmentsKey = "recommendation:segments";
-    private const string StatePrefix = "recommendation:visitor:{";
     private const int MostKeptVisitors = 8_192;
     private const int WritesAtOnce = 500;
 
@@ -119,19 +120,6 @@ internal sealed partial class ListStore(
                 {
                     await redis.GetDatabase().KeyDeleteAsync(key);
                 }
-            }
-        }
-    }
-
-    /// <summary>Every visitor of whom Redis holds anything.</summary>
-    public async IAsyncEnumerable<string> ReadVisitorsAsync([EnumeratorCancellation] CancellationToken cancellation)
-    {
-        foreach (var server in await epochs.FindServersAsync())
-        {
-            var keys = server.KeysAsync(redis.GetDatabase().Database, pattern: StateKey("*"), pageSize: 1_000);
-            await foreach (var key in keys.WithCancellation(cancellation))
-            {
-                yield return key.ToString()[StatePrefix.Length..^1];
             }
         }
     }
@@ -291,7 +279,7 @@ internal sealed partial class ListStore(
     private static string SimilarKey(long generation, string product) =>
         $"recommendation:similar:{generation}:{{{product}}}";
 
-    private static string StateKey(string visitor) => StatePrefix + visitor + "}";
+    private static string StateKey(string visitor) => StatePrefix + "{" + visitor + "}";
 }
 
 /// <summary>What Redis holds about one visitor.</summary>

@@ -37,6 +37,34 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     }
 
     [Fact]
+    public async Task An_erased_customer_does_not_come_back_with_an_older_file()
+    {
+        await PublishAsync(Order("o1", "ann", Now));
+        await PublishAsync(Order("o2", "cy", Now));
+        await SettleAsync();
+        await using var redis = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
+        await redis.GetDatabase().KeyRenameAsync("profiling:profile:{cy}", "profiling:prediction:{cy}");
+        await _own.StopAsync();
+        var older = _own.ReadFiles();
+        await _own.StartAsync();
+        await PublishAsync(Order("o3", "bob", Now));
+        await SettleAsync();
+        await PublishAsync(Erased("ann", Now));
+        await PublishAsync(Erased("cy", Now));
+        await SettleAsync();
+
+        await _own.KillAsync();
+        _own.ReplaceFiles(older);
+        await _own.StartAsync();
+
+        await using var back = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
+        await Eventually.BeTrueAsync(() => back.GetDatabase().KeyExistsAsync("profiling:profile:{bob}"));
+        Assert.False(await back.GetDatabase().KeyExistsAsync("profiling:profile:{ann}"));
+        Assert.False(await back.GetDatabase().KeyExistsAsync("profiling:prediction:{cy}"));
+        await ReadProfileAsync("ann", p => p.Orders == -1);
+    }
+
+    [Fact]
     public async Task All_profiles_can_be_made_again_on_request()
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-9), pounds: 20));

@@ -71,13 +71,42 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     [Fact]
     public async Task The_list_of_an_erased_customer_is_not_served_again()
     {
-        await _host.PublishAsync(
-            new CustomerErased { EventId = Guid.NewGuid(), CustomerId = "bob", RequestedAt = _now, PartitionKey = "" });
-        await _host.ConsumedAsync();
+        await EraseAsync("bob");
 
         Assert.Equal(2, await LoseAndRecoverAsync());
         Assert.False(await Redis.KeyExistsAsync("recommendation:visitor:{c:bob}"));
         Assert.False(await Redis.KeyExistsAsync("recommendation:list:1:{c:bob}"));
+    }
+
+    [Fact]
+    public async Task An_erased_customer_does_not_come_back_while_no_model_serves()
+    {
+        await ExecuteAsync("delete from generations");
+        await EraseAsync("bob");
+
+        await _redis.KillAsync();
+        _redis.ReplaceFiles(_copy);
+        await _redis.StartAsync();
+
+        await using var back = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration);
+        await Eventually.BeTrueAsync(
+            async () => !await back.GetDatabase().KeyExistsAsync("recommendation:visitor:{c:bob}"));
+        Assert.True(await back.GetDatabase().KeyExistsAsync("recommendation:visitor:{c:ann}"));
+    }
+
+    [Fact]
+    public async Task An_erased_customer_is_not_among_the_recent_visitors()
+    {
+        var recent = Get<RecentWrites>();
+        var position = await recent.AddPositionAsync(default);
+        await recent.NoteImportedAsync(["c:ann", "c:bob"], default);
+
+        await EraseAsync("bob");
+
+        // Else nobody would be named.
+        await ExecuteAsync("delete from erased_ids");
+        var visitors = (await recent.ReadSinceAsync(position, default))!.Select(write => write.Visitor).Distinct();
+        Assert.Equal(["c:ann"], visitors);
     }
 
     [Fact]
@@ -118,6 +147,13 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await Eventually.BeTrueAsync(() => Task.FromResult(
             Get<CurrentModel>() is { IsLost: false } model && model.Served?.Generation.Number == whole!.Number));
         return whole!.Number;
+    }
+
+    private async Task EraseAsync(string id)
+    {
+        await _host.PublishAsync(
+            new CustomerErased { EventId = Guid.NewGuid(), CustomerId = id, RequestedAt = _now, PartitionKey = "" });
+        await _host.ConsumedAsync();
     }
 
     private async Task ExecuteAsync(string sql)
