@@ -337,7 +337,7 @@ internal static class BenchCommand
         var command = new Command(
             "growth",
             "What events, reads, decisions and jobs cost with a short history and with a long one, in two systems "
-                + "made for it and deleted afterwards. Ten million events take one to two hours and 25 GB of disk.")
+                + "made for it and deleted afterwards. Ten million events take one to two hours and 30 GB of disk.")
         {
             events, times, keep, json,
         };
