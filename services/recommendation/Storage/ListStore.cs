@@ -21,7 +21,7 @@ internal sealed partial class ListStore(
     TimeProvider clock,
     ILogger<ListStore> logger)
 {
-    /// <summary>Starts the key that every visitor has of whom Redis holds anything.</summary>
+    /// <summary>Prefix of the one key that every visitor in Redis has.</summary>
     public const string StatePrefix = "recommendation:visitor:";
 
     private const string PopularKey = "recommendation:popular";

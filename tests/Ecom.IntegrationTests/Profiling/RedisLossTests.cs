@@ -43,6 +43,8 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         await PublishAsync(Order("o2", "cy", Now));
         await SettleAsync();
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
+
+        // A customer who has a prediction in Redis but no profile.
         await redis.GetDatabase().KeyRenameAsync("profiling:profile:{cy}", "profiling:prediction:{cy}");
         await _own.StopAsync();
         var older = _own.ReadFiles();
