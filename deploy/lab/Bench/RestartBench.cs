@@ -87,9 +87,9 @@ internal sealed class RestartBench(
         Metrics = new Dictionary<string, double>
         {
             ["events"] = verified.Events,
-            ["readySeconds"] = Median(all, round => round.Ready),
-            ["wholeSeconds"] = Median(all, round => round.Whole),
-            ["redisWholeSeconds"] = Median(all, round => round.RedisWhole),
+            ["readySeconds"] = MedianOf(all, round => round.Ready),
+            ["wholeSeconds"] = MedianOf(all, round => round.Whole),
+            ["redisWholeSeconds"] = MedianOf(all, round => round.RedisWhole),
             ["compared"] = verified.Compared,
             ["off"] = verified.Differences.Count,
             ["comparedWithRebuild"] = bits.Compared,
@@ -142,11 +142,8 @@ internal sealed class RestartBench(
         await IngestBench.SendAsync(_run, options, sender, cancellation);
     }
 
-    private static double Median(List<Round> rounds, Func<Round, double> of)
-    {
-        double[] sorted = [.. rounds.Select(of).Order()];
-        return Math.Round((sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2, 1);
-    }
+    private static double MedianOf(List<Round> rounds, Func<Round, double> of) =>
+        Math.Round(Median.Of(rounds.Select(of)), 1);
 
     private sealed record Bits(int Compared, int Differing);
 

@@ -51,9 +51,9 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
                 ["products"] = answers.Length,
                 ["in 90 %"] = Within(answers, Inner),
                 ["in 95 %"] = Within(answers, Outer),
-                ["error"] = Median(answers.Select(
+                ["error"] = Median.Of(answers.Select(
                     answer => Math.Abs(answer.Learnt.Elasticity - answer.Truth.Elasticity))),
-                ["promotions off by"] = Median(answers.SelectMany(answer => _discounts.Select(
+                ["promotions off by"] = Median.Of(answers.SelectMany(answer => _discounts.Select(
                     discount => ErrorOf(answer.Truth, answer.Learnt, discount)))),
                 [Margin] = answers.Sum(answer => Earned(answer.Truth, BestRatio(answer.Learnt.Elasticity)))
                     / answers.Sum(answer => BestEarned(answer.Truth)),
@@ -105,10 +105,4 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
     private static double BestRatio(double elasticity) =>
         Enumerable.Range(0, 401).Select(step => 1 - MostChange + (step / 1_000.0))
             .MaxBy(ratio => MarginAt(ratio, elasticity));
-
-    private static double Median(IEnumerable<double> values)
-    {
-        double[] sorted = [.. values.Order()];
-        return sorted.Length == 0 ? 0 : (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
-    }
 }
