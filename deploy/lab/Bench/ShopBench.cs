@@ -13,17 +13,44 @@ namespace Ecom.Lab.Bench;
 /// </summary>
 internal sealed class ShopBench(SystemClient client, IngestionTarget target, InstanceDirectory instance)
 {
+    /// <summary>Customers of the smallest shop that is still a usual mix.</summary>
+    public const int FewCustomers = 50;
+
+    private const int MostCustomers = 2_000;
+    private const double EventsOfCustomer = 105;
+
+    /// <summary>Sends shops until there are that many events more, and waits until every service has them.</summary>
+    /// <returns>How many were sent: a few thousand more than wanted, at most.</returns>
+    public async Task<int> FillAsync(double wanted, Action<string> report, CancellationToken cancellation)
+    {
+        var sent = 0;
+        while (sent < wanted)
+        {
+            report($"{sent:N0} of {wanted:N0} events of history");
+            var customers = (int)Math.Clamp((wanted - sent) / EventsOfCustomer, FewCustomers, MostCustomers);
+            sent += await LoadAsync(customers, cancellation);
+        }
+
+        return sent;
+    }
+
+    /// <summary>Sends a new shop, and waits until every service has it.</summary>
+    /// <returns>Its number of events.</returns>
+    public async Task<int> LoadAsync(int customers, CancellationToken cancellation)
+    {
+        var (sender, events) = await PrepareAsync(customers, cancellation);
+        await sender.SendEventsAsync(events, new HashSet<int>(), _ => { }, cancellation);
+        await new Backlog(client).DrainAsync(_ => { }, cancellation);
+        return events.Length;
+    }
+
     public async Task<BenchResult> RunAsync(int customers, Action<string> report, CancellationToken cancellation)
     {
         report("reference: the bare endpoint for 3 s");
         var bare = await BareEndpoint.MeasureAsync(
             client.Address("ingestion"), perSecond: 0, ShopSender.RequestsInFlight, cancellation);
         report("simulating a new shop");
-        var shop = NewShop(customers);
-        var events = shop.Events.Select(one => new PreparedEvent(one.Json, Lines: 0)).ToArray();
-        var sender = new ShopSender(IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System));
-        await sender.SendProductsAsync(shop.Catalogue, cancellation);
-        await new Backlog(client).DrainAsync(report, cancellation);
+        var (sender, events) = await PrepareAsync(customers, cancellation);
 
         report($"sending {events.Length:N0} events");
         var (meter, tally) = (new CpuMeter(instance), new Tally());
@@ -56,6 +83,16 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
                 ["unaccounted"] = new(0, 0, AtLeast: false),
             },
         };
+    }
+
+    private async Task<(ShopSender Sender, PreparedEvent[] Events)> PrepareAsync(
+        int customers, CancellationToken cancellation)
+    {
+        var shop = NewShop(customers);
+        var sender = new ShopSender(IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System));
+        await sender.SendProductsAsync(shop.Catalogue, cancellation);
+        await new Backlog(client).DrainAsync(_ => { }, cancellation);
+        return (sender, [.. shop.Events.Select(one => new PreparedEvent(one.Json, Lines: 0))]);
     }
 
     private static ShopHistory NewShop(int customers)

@@ -10,7 +10,13 @@ namespace Ecom.Lab.Commands;
 internal static class FaultsCommand
 {
     private static readonly Option<int> _events = Whole(
-        "--events", "Events in all; each fault gets an equal share.", 100_000);
+        "--events", "Events of a round; each fault gets an equal share.", 100_000);
+
+    private static readonly Option<int> _rounds = BenchOptions.Whole(
+        "--rounds", "How often all faults happen; times are medians.", 1, least: 1, most: 100);
+
+    private static readonly Option<int> _history = BenchOptions.Whole(
+        "--history", "Events of a shop's mix that the system holds first.", 0, least: 0, most: 10_000_000);
 
     private static readonly Option<int> _rate = Whole("--rate", "Events offered a second.", 800);
     private static readonly Option<int> _most = Whole("--most-seconds", "The longest that a recovery may take.", 30);
@@ -43,7 +49,7 @@ internal static class FaultsCommand
         var command = new Command(
             "faults", "Kills every server and service under load, and recounts: nothing lost, nothing twice.")
         {
-            _events, _rate, _most, _seed, _only, _inboxOff, _clean, _keep, _json,
+            _events, _rounds, _history, _rate, _most, _seed, _only, _inboxOff, _clean, _keep, _json,
         };
         command.Validators.Add(result =>
         {
@@ -58,6 +64,8 @@ internal static class FaultsCommand
             {
                 Folder = Repository.FaultInstance,
                 Events = parsed.GetValue(_events),
+                Rounds = parsed.GetValue(_rounds),
+                History = parsed.GetValue(_history),
                 Rate = parsed.GetValue(_rate),
                 MostSeconds = parsed.GetValue(_most),
                 Seed = parsed.GetValue(_seed),

@@ -23,6 +23,7 @@ public sealed class FaultTests(ITestOutputHelper output)
             var report = await RunAsync(output, new FaultOptions
             {
                 Folder = folder,
+                History = 3_000,
                 Events = 4_000,
                 Rate = 400,
                 Faults = ["broker", "feature-store", "fraud", "postgres"],

@@ -27,15 +27,14 @@ internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyn
     /// <summary>Kinds of poison that were sent; each goes to every queue of placed orders.</summary>
     public int Poison { get; private set; }
 
-    /// <summary>Follows the log until it is asked to stop, and then to its end.</summary>
-    public async Task FollowAsync(Task stop, CancellationToken cancellation)
+    /// <summary>Follows the log from a cursor until it is asked to stop, and then to its end.</summary>
+    public async Task FollowAsync(string? cursor, Task stop, CancellationToken cancellation)
     {
         if (copies == 0)
         {
             return;
         }
 
-        string? cursor = null;
         while (true)
         {
             var last = stop.IsCompleted;

@@ -60,4 +60,16 @@ internal sealed record FaultOutcome
 
     /// <summary>Why it does not count as over; null if it does.</summary>
     public string? Failure { get; init; }
+
+    /// <summary>One for each fault: the median times of its rounds, and a failure if any round had one.</summary>
+    public static IReadOnlyList<FaultOutcome> MediansOf(IEnumerable<FaultOutcome> outcomes) =>
+    [
+        .. outcomes.GroupBy(outcome => outcome.Fault).Select(rounds => new FaultOutcome
+        {
+            Fault = rounds.Key,
+            Seconds = Median.Of(rounds.Select(round => round.Seconds)),
+            WholeSeconds = Median.Of(rounds.Select(round => round.WholeSeconds)),
+            Failure = rounds.Select(round => round.Failure).FirstOrDefault(failure => failure is not null),
+        }),
+    ];
 }

@@ -16,9 +16,13 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
 {
     private const int LittleWaiting = 200;
     private const int QuietReads = 3;
+    private const int SlowestRebuildPerSecond = 5_000;
     private static readonly TimeSpan _poll = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan _longestDrain = TimeSpan.FromMinutes(4);
-    private readonly TimeSpan _longestWait = TimeSpan.FromSeconds(Math.Max(90, options.MostSeconds));
+
+    private readonly TimeSpan _longestWait = TimeSpan.FromSeconds(
+        Math.Max(90, options.MostSeconds)
+        + ((options.History + ((double)options.Events * options.Rounds)) / SlowestRebuildPerSecond));
 
     /// <summary>When the stream begins, by its own time.</summary>
     public DateTimeOffset Start { get; init; } = clock.GetUtcNow();
@@ -71,6 +75,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
     private async Task<FaultReport> RunAsync(
         TrialSystem trial, Action<string> report, CancellationToken cancellation)
     {
+        var history = await TrialHistory.FillAsync(trial, options.History, report, cancellation);
         var watch = Stopwatch.StartNew();
         await BusTap.PrepareAsync(trial.Broker, cancellation);
         await new TrialModel(trial.Instance, trial.Broker, trial.Client, clock).ServeAsync(
@@ -80,17 +85,21 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         var probes = new Probes(trial, sender, clock);
         await using var copies = new BusCopies(trial, options.Deliveries - 1, options.Seed);
         var stop = new TaskCompletionSource();
-        var following = copies.FollowAsync(stop.Task, cancellation);
+        var following = copies.FollowAsync(history.Cursor, stop.Task, cancellation);
 
-        var stream = new ShopStream(options.Seed, options.Events, options.Rate, Start);
+        var stream = new ShopStream(options.Seed, options.Events * options.Rounds, options.Rate, Start);
         var share = options.Events / (options.Faults.Count + 1);
-        report($"{share:N0} events at {options.Rate:N0} a second, nothing broken yet");
-        await sender.OfferAsync(Batches(stream, share), options.Rate, cancellation);
         var outcomes = new List<FaultOutcome>();
-        foreach (var fault in options.Faults.Select(name => Fault.All.Single(one => one.Name == name)))
+        for (var round = 1; round <= options.Rounds; round++)
         {
-            await SettleAsync(trial, report, cancellation);
-            outcomes.Add(await BreakAsync(fault, trial, sender, probes, Batches(stream, share), report, cancellation));
+            report($"round {round}: {share:N0} events at {options.Rate:N0} a second, with nothing broken");
+            await sender.OfferAsync(Batches(stream, share), options.Rate, cancellation);
+            foreach (var fault in options.Faults.Select(name => Fault.All.Single(one => one.Name == name)))
+            {
+                await SettleAsync(trial, report, cancellation);
+                var batches = Batches(stream, share);
+                outcomes.Add(await BreakAsync(fault, trial, sender, probes, batches, report, cancellation));
+            }
         }
 
         await copies.PoisonAsync(cancellation);
@@ -99,18 +108,18 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         report($"{ledger.Sent:N0} events sent, {copies.Messages:N0} bus messages delivered {options.Deliveries} times");
         var findings = new Findings();
         await DrainAsync(trial, findings, report, cancellation);
-        findings.AddAll(await new Oracle(trial, ledger, clock).CheckAsync(report, cancellation));
+        findings.AddAll(await new Oracle(trial, history, ledger, clock).CheckAsync(report, cancellation));
         await ParkedMessages.CheckAsync(trial, copies.Poison, findings, cancellation);
         return new FaultReport
         {
-            Faults = outcomes,
+            Faults = FaultOutcome.MediansOf(outcomes),
             Findings = findings,
             Events = ledger.Sent,
             Rejected = ledger.Rejected,
             Retries = ledger.Retries,
             Messages = copies.Messages,
             Seconds = watch.Elapsed.TotalSeconds,
-            Decisions = await StoredDecision.ReadAllAsync(trial, cancellation),
+            Decisions = await history.ReadLaterDecisionsAsync(trial, cancellation),
         };
     }
 

@@ -6,8 +6,14 @@ internal sealed record FaultOptions
     /// <summary>Folder of the instance that is made for the run; whatever is in it is deleted first.</summary>
     public required string Folder { get; init; }
 
-    /// <summary>Events of the stream; each fault gets an equal share.</summary>
+    /// <summary>Events of a round; each fault gets an equal share.</summary>
     public int Events { get; init; } = 100_000;
+
+    /// <summary>How often all faults happen, in the same system.</summary>
+    public int Rounds { get; init; } = 1;
+
+    /// <summary>Events of a shop's mix that the system holds before the first round, at least.</summary>
+    public int History { get; init; }
 
     /// <summary>Events offered a second.</summary>
     public int Rate { get; init; } = 800;

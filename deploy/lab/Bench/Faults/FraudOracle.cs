@@ -6,8 +6,9 @@ namespace Ecom.Lab.Bench.Faults;
 /// Every payment decided once and for a reason that is stored; every alert raised once.
 /// </summary>
 /// <param name="trial">The system.</param>
-/// <param name="payments">Numbers of all payments that were accepted.</param>
-internal sealed class FraudOracle(TrialSystem trial, IReadOnlySet<string> payments)
+/// <param name="history">What it held before.</param>
+/// <param name="payments">Numbers of all payments that were accepted since.</param>
+internal sealed class FraudOracle(TrialSystem trial, TrialHistory history, IReadOnlySet<string> payments)
 {
     private readonly Findings _findings = new();
 
@@ -44,7 +45,7 @@ internal sealed class FraudOracle(TrialSystem trial, IReadOnlySet<string> paymen
     private async Task<Dictionary<string, StoredDecision>> ReadDecisionsAsync(CancellationToken cancellation)
     {
         var decisions = new Dictionary<string, StoredDecision>();
-        foreach (var decision in await StoredDecision.ReadAllAsync(trial, cancellation))
+        foreach (var decision in await history.ReadLaterDecisionsAsync(trial, cancellation))
         {
             _findings.Add(
                 Findings.DecidedTwice,

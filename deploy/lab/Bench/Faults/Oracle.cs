@@ -4,7 +4,7 @@ using Ecom.Cli.Verify;
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>Compares what the system promised with what its services say in the end.</summary>
-internal sealed class Oracle(TrialSystem trial, Ledger ledger, TimeProvider clock)
+internal sealed class Oracle(TrialSystem trial, TrialHistory history, Ledger ledger, TimeProvider clock)
 {
     /// <summary>Compares the log with the promises, and the services with the log.</summary>
     /// <param name="report">Called with each part.</param>
@@ -24,7 +24,7 @@ internal sealed class Oracle(TrialSystem trial, Ledger ledger, TimeProvider cloc
         var payments = ledger.Facts.Where(fact => fact.Kind == FactKind.Payment)
             .Select(fact => fact.Reference!).ToHashSet();
         report($"oracle: {payments.Count:N0} payments");
-        findings.AddAll(await new FraudOracle(trial, payments).CheckAsync(cancellation));
+        findings.AddAll(await new FraudOracle(trial, history, payments).CheckAsync(cancellation));
         return findings;
     }
 
@@ -33,24 +33,7 @@ internal sealed class Oracle(TrialSystem trial, Ledger ledger, TimeProvider cloc
         var promised = ledger.Promised;
         var seen = new HashSet<Guid>();
         var revenue = 0L;
-        string? cursor = null;
-        for (var caughtUp = false; !caughtUp;)
-        {
-            var path = $"/v1/log?limit=5000{(cursor is null ? "" : $"&after={Uri.EscapeDataString(cursor)}")}";
-            var page = await trial.GetAsync("ingestion", path, cancellation);
-            cursor = page["next"]!.GetValue<string>();
-            caughtUp = page["caughtUp"]!.GetValue<bool>();
-            revenue += page["messages"]!.AsArray().Sum(RevenueOf);
-            foreach (var eventId in page["messages"]!.AsArray().SelectMany(EventIdsOf))
-            {
-                findings.Add(Findings.Doubled, seen.Add(eventId) ? 0 : 1, () => $"{eventId} is in the log twice");
-                findings.Add(
-                    Findings.Doubled,
-                    promised.Contains(eventId) ? 0 : 1,
-                    () => $"{eventId} is in the log, and was never accepted");
-            }
-        }
-
+        await trial.ReadLogAsync(history.Cursor, Count, cancellation);
         findings.Add(
             Findings.Lost,
             promised.Count(id => !seen.Contains(id)),
@@ -60,6 +43,19 @@ internal sealed class Oracle(TrialSystem trial, Ledger ledger, TimeProvider cloc
             .Sum(fact => fact.Amount);
         findings.Add(
             Findings.Off, sent == revenue ? 0 : 1, () => $"orders of {sent} were sent, the log has {revenue}");
+
+        void Count(JsonArray messages)
+        {
+            revenue += messages.Sum(RevenueOf);
+            foreach (var eventId in messages.SelectMany(EventIdsOf))
+            {
+                findings.Add(Findings.Doubled, seen.Add(eventId) ? 0 : 1, () => $"{eventId} is in the log twice");
+                findings.Add(
+                    Findings.Doubled,
+                    promised.Contains(eventId) ? 0 : 1,
+                    () => $"{eventId} is in the log, and was never accepted");
+            }
+        }
     }
 
     private static long RevenueOf(JsonNode? message) =>

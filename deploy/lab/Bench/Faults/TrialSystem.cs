@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
+using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Npgsql;
@@ -32,6 +33,9 @@ internal sealed class TrialSystem : IDisposable
     /// <summary>Key of the client that sends the load.</summary>
     public string SenderKey => _keys["simulator"];
 
+    /// <summary>Where the load is sent.</summary>
+    public IngestionTarget Target => new(Client.Address("ingestion"), SenderKey);
+
     /// <summary>A client with another key, which says what it refuses.</summary>
     /// <param name="name">Of the key.</param>
     public HttpClient ConnectAs(string name)
@@ -60,10 +64,13 @@ internal sealed class TrialSystem : IDisposable
             variables[InboxSwitch] = "1";
         }
 
-        var up = new UpOptions { Built = true, OwnServers = true, Variables = variables };
-        await system.UpAsync(up, report, cancellation);
+        await system.UpAsync(With(variables), report, cancellation);
         return new TrialSystem(instance, system);
     }
+
+    /// <summary>Starts all services again, with these variables instead of those they had.</summary>
+    public Task RestartWithAsync(IReadOnlyDictionary<string, string> variables, CancellationToken cancellation) =>
+        _system.UpAsync(With(variables), _ => { }, cancellation);
 
     /// <summary>Copies the logs next to the folder, replacing those of an earlier run.</summary>
     public void KeepLogs()
@@ -138,5 +145,25 @@ internal sealed class TrialSystem : IDisposable
         throw new SetupException($"{service} does not answer {path}.\n{Instance.LogTail(service)}");
     }
 
+    /// <summary>Reads the log from a cursor to its end.</summary>
+    /// <returns>The cursor of its end.</returns>
+    public async Task<string> ReadLogAsync(string? after, Action<JsonArray> take, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            var path = $"/v1/log?limit=5000{(after is null ? "" : $"&after={Uri.EscapeDataString(after)}")}";
+            var page = await GetAsync("ingestion", path, cancellation);
+            take(page["messages"]!.AsArray());
+            after = page["next"]!.GetValue<string>();
+            if (page["caughtUp"]!.GetValue<bool>())
+            {
+                return after;
+            }
+        }
+    }
+
     public void Dispose() => Client.Dispose();
+
+    private static UpOptions With(IReadOnlyDictionary<string, string> variables) =>
+        new() { Built = true, OwnServers = true, Variables = variables };
 }
