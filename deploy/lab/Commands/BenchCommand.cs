@@ -222,6 +222,10 @@ internal static class BenchCommand
         {
             Description = "Activates a model that decides at random: only for a system with no other use.",
         };
+        var afterLoad = new Option<bool>("--after-load")
+        {
+            Description = "Also loads a simulated shop, which stays, and measures the minute after that.",
+        };
         var backtest = new Option<bool>("--backtest")
         {
             Description = "A rule over stored decisions instead, in a system made for it and deleted afterwards.",
@@ -230,7 +234,7 @@ internal static class BenchCommand
         var json = Json();
         var command = new Command("fraud", "Decisions on payments: in process, by request, from bus to bus.")
         {
-            seconds, rate, inFlight, history, model, backtest, payments, json,
+            seconds, rate, inFlight, history, model, afterLoad, backtest, payments, json,
         };
         command.SetAction((parsed, cancellation) =>
         {
@@ -241,6 +245,7 @@ internal static class BenchCommand
                 InFlight = parsed.GetValue(inFlight),
                 History = parsed.GetValue(history),
                 WithModel = parsed.GetValue(model),
+                AfterLoad = parsed.GetValue(afterLoad),
             };
             var file = parsed.GetValue(json);
             return parsed.GetValue(backtest)
@@ -250,7 +255,7 @@ internal static class BenchCommand
                     cancellation)
                 : RunAsync(
                     [
-                        context => new FraudBench(context.Client, context.Instance)
+                        context => new FraudBench(context.Client, context.Target, context.Instance)
                             .RunAsync(options, context.Report, cancellation),
                     ],
                     file,

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using Ecom.Algorithms.Numerics;
 using Ecom.Cli.Demo;
+using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Lab.Bench.Faults;
@@ -13,7 +14,7 @@ namespace Ecom.Lab.Bench.Fraud;
 /// Decisions on payments: in process; by request; from bus to bus at a rate, and as many as go through, with every one
 /// accounted for; and how often Redis is asked.
 /// </summary>
-internal sealed class FraudBench(SystemClient client, InstanceDirectory instance)
+internal sealed class FraudBench(SystemClient client, IngestionTarget target, InstanceDirectory instance)
 {
     private const string Service = "fraud";
     private const int Lanes = 1_024;
@@ -22,6 +23,8 @@ internal sealed class FraudBench(SystemClient client, InstanceDirectory instance
     private const int Alone = 300;
     private const string RoundTrips = "ecom_features_redis_round_trips_total";
     private const int Verified = 2_000;
+    private const int CustomersLoaded = 800;
+    private static readonly TimeSpan _afterLoad = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan _cache = TimeSpan.FromSeconds(1);
 
@@ -73,6 +76,7 @@ internal sealed class FraudBench(SystemClient client, InstanceDirectory instance
         meter.Start();
         var full = await OnBusAsync(bus, stream, 's', options.InFlight, 0, options.Duration, cancellation);
         var spent = meter.Stop(out var others);
+        var afterLoad = options.AfterLoad ? await AfterLoadAsync(bus, stream, options, report, cancellation) : null;
 
         report("counting decisions, and judging some again");
         await new Backlog(client).DrainAsync(report, cancellation);
@@ -86,6 +90,7 @@ internal sealed class FraudBench(SystemClient client, InstanceDirectory instance
             ByRequest = asked,
             Open = open,
             Full = full,
+            AfterLoad = afterLoad,
             Trips = trips,
             Spent = spent,
             OtherSeconds = others,
@@ -96,6 +101,18 @@ internal sealed class FraudBench(SystemClient client, InstanceDirectory instance
             Changed = changed,
             HasModel = await HasModelAsync(cancellation),
         }.ToResult();
+    }
+
+    private async Task<LoadRun> AfterLoadAsync(
+        PaymentBus bus,
+        PaymentStream stream,
+        FraudBenchOptions options,
+        Action<string> report,
+        CancellationToken cancellation)
+    {
+        report($"bus: a shop's history is loaded, then {options.Rate:N0}/s for a minute");
+        await new ShopBench(client, target, instance).LoadAsync(CustomersLoaded, cancellation);
+        return await OnBusAsync(bus, stream, 'l', Lanes, options.Rate, _afterLoad, cancellation);
     }
 
     private async Task<bool> HasModelAsync(CancellationToken cancellation) =>

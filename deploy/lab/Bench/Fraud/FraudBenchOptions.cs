@@ -17,4 +17,7 @@ internal sealed record FraudBenchOptions
 
     /// <summary>Whether a model that judges by chance is put in force; only in a system of no other use.</summary>
     public required bool WithModel { get; init; }
+
+    /// <summary>Whether a simulated shop is loaded at the end, and the minute after that is measured.</summary>
+    public required bool AfterLoad { get; init; }
 }

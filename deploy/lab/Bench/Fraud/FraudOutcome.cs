@@ -7,6 +7,7 @@ internal sealed record FraudOutcome
     {
         ["transactionsPerSecond"] = new(500, 1_000, AtLeast: true),
         ["p99Ms"] = new(50, 50, AtLeast: false),
+        ["afterLoadP99Ms"] = new(50, 50, AtLeast: false),
         ["assessP99Ms"] = new(25, 25, AtLeast: false),
         ["scoringP99Us"] = new(200, 200, AtLeast: false),
         ["redisRoundTrips"] = new(2, 2, AtLeast: false),
@@ -33,6 +34,9 @@ internal sealed record FraudOutcome
 
     /// <summary>Bus to bus, as many as went through.</summary>
     public required LoadRun Full { get; init; }
+
+    /// <summary>Bus to bus at a rate, in the minute after a load; null if that was not asked for.</summary>
+    public required LoadRun? AfterLoad { get; init; }
 
     /// <summary>Round trips to Redis of a payment that comes alone.</summary>
     public required double Trips { get; init; }
@@ -66,7 +70,7 @@ internal sealed record FraudOutcome
     public BenchResult ToResult() => new()
     {
         Bench = "fraud",
-        Metrics = Metrics(),
+        Metrics = Metrics().Concat(MetricsAfterLoad()).ToDictionary(),
         Yardstick = new Dictionary<string, double>
         {
             ["gigaflops"] = Math.Round(Gigaflops),
@@ -79,13 +83,17 @@ internal sealed record FraudOutcome
             {
                 ["cpuMicrosecondsPerPayment"] = Math.Round(process.Value * 1e6 / Full.Sent),
             }),
-        Targets = _targets,
+        Targets = _targets.Where(target => AfterLoad is not null || target.Key != "afterLoadP99Ms").ToDictionary(),
         Notes =
         [
-            .. new[] { Open.FellBehind, ByRequest.FellBehind }.OfType<string>(),
+            .. new[] { Open.FellBehind, ByRequest.FellBehind, AfterLoad?.FellBehind }.OfType<string>(),
             .. HasModel ? Array.Empty<string>() : ["No model is in force: rules decided alone."],
         ],
     };
+
+    private KeyValuePair<string, double>[] MetricsAfterLoad() => AfterLoad is { LatenciesMs: var latencies }
+        ? [new("afterLoadP50Ms", latencies.At(0.50)), new("afterLoadP99Ms", latencies.At(0.99))]
+        : [];
 
     private Dictionary<string, double> Metrics() => new()
     {
