@@ -11,7 +11,10 @@ namespace Ecom.Lab.Bench;
 /// </summary>
 internal static class GrowthBench
 {
-    private const int Turns = 7;
+    private const int Turns = 5;
+
+    // Code is optimised after a few calls: else the short history would pay for it, and hide what grows.
+    private static readonly Dictionary<string, string> _variables = new() { ["DOTNET_TC_CallCountThreshold"] = "8" };
 
     /// <param name="events">Events of the short history.</param>
     /// <param name="times">How many times as long the long one is.</param>
@@ -27,9 +30,9 @@ internal static class GrowthBench
             using var young = await StartAsync(Repository.ComparedInstance, report, cancellation);
             using var old = await StartAsync(Repository.FaultInstance, report, cancellation);
             var (few, many) = (new GrowthProbe(young), new GrowthProbe(old));
-            await few.FillAsync(events, report, cancellation);
-            await many.FillAsync((double)events * times, report, cancellation);
-            return await CompareAsync(few, many, report, cancellation);
+            await few.PrepareAsync(events, report, cancellation);
+            await many.PrepareAsync(few.Events * times, report, cancellation);
+            return (await CompareAsync(few, many, report, cancellation)).ToResults();
         }
         finally
         {
@@ -43,55 +46,83 @@ internal static class GrowthBench
     }
 
     /// <summary>
-    /// The median cost of each of two things that take turns. The first turn only warms them up, and one that finds no
-    /// cost was disturbed and is done again.
+    /// The costs of two things that take turns. The first turn only warms them up, and one that finds no cost was
+    /// disturbed and is done again.
     /// </summary>
-    internal static async Task<(double First, double Second)> InTurnsAsync(
-        Func<Task<double>> first, Func<Task<double>> second)
+    internal static async Task<IReadOnlyList<Turn>> InTurnsAsync(Func<Task<double>> first, Func<Task<double>> second)
     {
         await first();
         await second();
-        var costs = new List<(double First, double Second)>();
-        while (costs.Count < Turns)
+        var turns = new List<Turn>();
+        while (turns.Count < Turns)
         {
-            if ((await first(), await second()) is ( > 0, > 0) and var turn)
+            if (new Turn(await first(), await second()) is { Short: > 0, Long: > 0 } turn)
             {
-                costs.Add(turn);
+                turns.Add(turn);
             }
         }
 
-        return (
-            costs.Select(turn => turn.First).Order().ElementAt(Turns / 2),
-            costs.Select(turn => turn.Second).Order().ElementAt(Turns / 2));
+        return turns;
+    }
+
+    /// <summary>The same for jobs: every job that either has, with the turns in which it ended in both.</summary>
+    internal static async Task<Dictionary<string, IReadOnlyList<Turn>>> JobsInTurnsAsync(
+        Func<Task<IReadOnlyDictionary<string, double>>> first, Func<Task<IReadOnlyDictionary<string, double>>> second)
+    {
+        var turns = new List<(IReadOnlyDictionary<string, double> Short, IReadOnlyDictionary<string, double> Long)>();
+        while (turns.Count <= Turns)
+        {
+            turns.Add((await first(), await second()));
+        }
+
+        return turns.SelectMany(turn => turn.Short.Keys.Concat(turn.Long.Keys)).Distinct().ToDictionary(
+            job => job,
+            IReadOnlyList<Turn> (job) =>
+            [
+                .. turns.Skip(1)
+                    .Where(turn => turn.Short.ContainsKey(job) && turn.Long.ContainsKey(job))
+                    .Select(turn => new Turn(turn.Short[job], turn.Long[job])),
+            ]);
     }
 
     private static Task<TrialSystem> StartAsync(string folder, Action<string> report, CancellationToken cancellation)
     {
         report($"starting a system of its own in {folder}");
-
-        // Code is optimised after a few calls: else the short history would pay for it, and hide what grows.
-        var options = new FaultOptions
-        {
-            Folder = folder,
-            Variables = new Dictionary<string, string> { ["DOTNET_TC_CallCountThreshold"] = "8" },
-        };
+        var options = new FaultOptions { Folder = folder, Variables = _variables };
         return TrialSystem.StartAsync(options, _ => { }, cancellation);
     }
 
-    private static async Task<BenchResult[]> CompareAsync(
+    private static async Task<GrowthCosts> CompareAsync(
         GrowthProbe few, GrowthProbe many, Action<string> report, CancellationToken cancellation)
     {
+        var facts = new Dictionary<string, Turn>
+        {
+            ["events"] = new(few.Events, many.Events),
+            ["trainingSeconds"] = new(few.Training.TotalSeconds, many.Training.TotalSeconds),
+            ["firstDecisionsSeconds"] = new(few.FirstDecisions.TotalSeconds, many.FirstDecisions.TotalSeconds),
+        };
         report("waiting until what the history caused is done");
         await Task.WhenAll(few.BeginAsync(cancellation), many.BeginAsync(cancellation));
+        var microseconds = new Dictionary<string, IReadOnlyList<Turn>>();
         foreach (var row in GrowthProbe.Rows)
         {
             report($"measuring: {row}");
-            (few.Microseconds[row], many.Microseconds[row]) = await InTurnsAsync(
+            microseconds[row] = await InTurnsAsync(
                 () => few.CostAsync(row, cancellation), () => many.CostAsync(row, cancellation));
         }
 
-        var (before, after) = (await few.EndAsync(cancellation), await many.EndAsync(cancellation));
-        var jobs = after.NoticedJobs(before);
-        return [before.ToResult(before, jobs), after.ToResult(before, jobs)];
+        var bare = new Turn(await few.MeasureBareAsync(cancellation), await many.MeasureBareAsync(cancellation));
+        report("measuring: jobs");
+        await few.HurryJobsAsync(_variables, cancellation);
+        await many.HurryJobsAsync(_variables, cancellation);
+        var jobs = await JobsInTurnsAsync(() => few.JobsAsync(cancellation), () => many.JobsAsync(cancellation));
+        facts["eventsAfterwards"] = new(few.Events, many.Events);
+        return new GrowthCosts
+        {
+            Facts = facts,
+            BarePerSecond = bare,
+            Microseconds = microseconds,
+            JobMilliseconds = jobs,
+        };
     }
 }

@@ -1,52 +1,62 @@
 namespace Ecom.Lab.Bench;
 
-/// <summary>What everything cost with one length of history.</summary>
-/// <param name="Events">Length of the history.</param>
-/// <param name="BarePerSecond">How fast the machine was.</param>
-/// <param name="Microseconds">Processor time of one of each kind.</param>
-/// <param name="JobMilliseconds">How long each job took, on average.</param>
-internal sealed record GrowthCosts(
-    double Events,
-    double BarePerSecond,
-    IReadOnlyDictionary<string, double> Microseconds,
-    IReadOnlyDictionary<string, double> JobMilliseconds)
-{
-    private static readonly BenchTarget _growth = new(1.2, 1.05, AtLeast: false);
+/// <summary>One figure of the system with the short history, and of that with the long one right after it.</summary>
+internal readonly record struct Turn(double Short, double Long);
 
+/// <summary>What everything cost with the two lengths of history.</summary>
+internal sealed record GrowthCosts
+{
     // A job that finds nothing to do takes some milliseconds, more or less.
     private const double NoticedMilliseconds = 20;
 
-    /// <summary>Jobs that also ran with a shorter history, and took long enough to be compared.</summary>
-    public string[] NoticedJobs(GrowthCosts before) =>
-    [
-        .. JobMilliseconds.Keys.Intersect(before.JobMilliseconds.Keys)
-            .Where(job => JobMilliseconds[job] >= NoticedMilliseconds),
-    ];
+    private static readonly BenchTarget _growth = new(1.2, 1.05, AtLeast: false);
 
-    /// <summary>These costs, with their growth since a shorter history.</summary>
-    public BenchResult ToResult(GrowthCosts before, string[] jobs)
+    /// <summary>What was found once and has no bar, such as the length of the history.</summary>
+    public required IReadOnlyDictionary<string, Turn> Facts { get; init; }
+
+    /// <summary>How fast the machine was.</summary>
+    public required Turn BarePerSecond { get; init; }
+
+    /// <summary>Processor time of one of each kind.</summary>
+    public required IReadOnlyDictionary<string, IReadOnlyList<Turn>> Microseconds { get; init; }
+
+    /// <summary>How long each job took on average, in the turns in which it ended in both systems.</summary>
+    public required IReadOnlyDictionary<string, IReadOnlyList<Turn>> JobMilliseconds { get; init; }
+
+    /// <summary>The result of the short history, and that of the long one.</summary>
+    public BenchResult[] ToResults() => [ToResult(turn => turn.Short), ToResult(turn => turn.Long)];
+
+    private BenchResult ToResult(Func<Turn, double> cost)
     {
-        var growth = Microseconds.ToDictionary(
-            cost => cost.Key, cost => cost.Value / Math.Max(1, before.Microseconds[cost.Key]));
-        var rows = growth.Select(cost => KeyValuePair.Create($"{cost.Key}Growth", cost.Value))
-            .Concat(jobs.Select(job => KeyValuePair.Create(
-                $"{job} growth", MillisecondsOf(job) / before.MillisecondsOf(job))))
-            .ToDictionary(row => row.Key, row => Math.Round(row.Value, 2));
+        var jobs = JobMilliseconds.Where(job => job.Value.Count > 0).OrderBy(job => job.Key, StringComparer.Ordinal);
+        var asked = Microseconds.ToDictionary(row => $"{row.Key}Growth", row => GrowthOf(row.Value, least: 1));
+        var rows = asked
+            .Concat(jobs.ToDictionary(job => $"{job.Key} growth", job => GrowthOf(job.Value, NoticedMilliseconds)))
+            .ToDictionary();
         return new BenchResult
         {
             Bench = "growth",
-            Metrics = Microseconds
-                .Select(cost => KeyValuePair.Create($"{cost.Key}CpuMicroseconds", Math.Round(cost.Value)))
-                .Concat(jobs.Select(job => KeyValuePair.Create($"{job} ms", Math.Round(JobMilliseconds[job]))))
+            Metrics = Facts.ToDictionary(fact => fact.Key, fact => Math.Round(cost(fact.Value)))
+                .Concat(Microseconds.ToDictionary(row => $"{row.Key}CpuMicroseconds", row => CostOf(row.Value)))
+                .Concat(jobs.ToDictionary(job => $"{job.Key} ms", job => CostOf(job.Value)))
                 .Concat(rows)
-                .Prepend(KeyValuePair.Create("events", Math.Round(Events)))
                 .ToDictionary(),
-            Yardstick = new Dictionary<string, double> { ["requestsPerSecond"] = Math.Round(BarePerSecond) },
-            Ratio = Math.Round(growth.Values.Max(), 2),
+            Yardstick = new Dictionary<string, double> { ["requestsPerSecond"] = Math.Round(cost(BarePerSecond)) },
+            Ratio = asked.Values.Max(),
             Targets = rows.ToDictionary(row => row.Key, _ => _growth),
-            Notes = ["ratio: the largest growth of what is asked since the short history."],
+            Notes =
+            [
+                "ratio: the largest growth of what is asked since the short history.",
+                $"A job that takes less than {NoticedMilliseconds} ms counts as taking that.",
+                .. JobMilliseconds.Where(job => job.Value.Count == 0)
+                    .Select(job => $"Not compared: {job.Key} did not end within a turn in both systems."),
+            ],
         };
-    }
 
-    private double MillisecondsOf(string job) => Math.Max(NoticedMilliseconds, JobMilliseconds[job]);
+        double CostOf(IReadOnlyList<Turn> turns) => Math.Round(Median.Of(turns.Select(cost)));
+
+        // Each turn is compared with itself: the machine's speed changes from one to the next.
+        double GrowthOf(IReadOnlyList<Turn> turns, double least) => Math.Round(
+            Median.Of(turns.Select(turn => Math.Max(least, cost(turn)) / Math.Max(least, turn.Short))), 2);
+    }
 }

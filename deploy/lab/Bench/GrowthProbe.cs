@@ -1,5 +1,6 @@
+using System.Diagnostics;
 using System.Net.Http.Json;
-using Ecom.Cli.Import;
+using Ecom.Cli.Training;
 using Ecom.Lab.Bench.Faults;
 
 namespace Ecom.Lab.Bench;
@@ -8,12 +9,10 @@ namespace Ecom.Lab.Bench;
 /// Gives one system a history and finds what things cost there. What is asked costs processor time of all processes; a
 /// job costs how long it takes.
 /// </summary>
-internal sealed class GrowthProbe
+internal sealed class GrowthProbe(TrialSystem trial)
 {
     private const int Lanes = 16;
-    private const int MostCustomers = 2_000;
-    private const int CustomersMeasured = 50;
-    private const double EventsOfCustomer = 90;
+    private const int CustomersForJobs = 10;
     private const string Customers = "select customer_id from profiling.profiles order by md5(customer_id) limit 500";
 
     // About a thousand places, evenly spread over the log, in no order.
@@ -23,82 +22,113 @@ internal sealed class GrowthProbe
         order by md5(position::text)
         """;
 
-    private readonly TrialSystem _trial;
-    private readonly ShopBench _shop;
-    private readonly CostMeter _meter;
-    private double _history;
+    private static readonly TimeSpan _jobInterval = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan _jobTurn = _jobInterval * 3;
+
+    private static readonly Recipe[] _models = [new("als"), new("segments"), new("purchases", MustSucceed: false)];
+
+    private readonly ShopBench _shop = new(trial.Client, trial.Target, trial.Instance);
+    private readonly CostMeter _meter = new(trial.Instance, Lanes);
     private string[] _customers = [];
     private string[] _cursors = [];
-    private JobTimes _jobs = new(new Dictionary<string, (double, double)>());
 
-    public GrowthProbe(TrialSystem trial)
-    {
-        _trial = trial;
-        var target = new IngestionTarget(trial.Client.Address("ingestion"), trial.SenderKey);
-        _shop = new ShopBench(trial.Client, target, trial.Instance);
-        _meter = new CostMeter(trial.Instance, Lanes);
-    }
-
-    /// <summary>What can be asked. Events come first, so that the jobs have work while the rest is measured.</summary>
+    /// <summary>What can be asked. Events come last, since they add to the history.</summary>
     public static IReadOnlyList<string> Rows { get; } =
-        ["event", "features", "profile", "recommendations", "decision", "logPage"];
+        ["features", "profile", "recommendations", "decision", "logPage", "event"];
 
-    /// <summary>What each row was found to cost.</summary>
-    public Dictionary<string, double> Microseconds { get; } = [];
+    /// <summary>Length of the history.</summary>
+    public double Events { get; private set; }
 
-    /// <summary>Sends a shop's mix until there are that many events.</summary>
-    public async Task FillAsync(double wanted, Action<string> report, CancellationToken cancellation)
+    /// <summary>How long the models took to train.</summary>
+    public TimeSpan Training { get; private set; }
+
+    /// <summary>How long the first lists, segments, rules and forecasts took.</summary>
+    public TimeSpan FirstDecisions { get; private set; }
+
+    /// <summary>Sends that many events of a shop's mix, and puts the same kinds of models in force.</summary>
+    public async Task PrepareAsync(double events, Action<string> report, CancellationToken cancellation)
     {
-        while (_history < wanted)
+        Events = await _shop.FillAsync(events, report, cancellation);
+        var watch = Stopwatch.StartNew();
+        await new TrainingRuns(trial.Client, "bench").RunAsync(_models, report, cancellation);
+        Training = watch.Elapsed;
+        watch.Restart();
+
+        // Whatever the gate said: both systems must do the same work.
+        if (await trial.Client.GetAsync("training", "/v1/models/recommendation/champion", cancellation) is null)
         {
-            report($"{_history:N0} of {wanted:N0} events of history");
-            var customers = (int)Math.Clamp((wanted - _history) / EventsOfCustomer, CustomersMeasured, MostCustomers);
-            _history += (await _shop.RunAsync(customers, _ => { }, cancellation)).Metrics["events"];
+            await trial.Client.PostAsync(
+                "training", "/v1/models/recommendation/promote", new { version = 1, reason = "bench" }, cancellation);
         }
+
+        await new FirstDecisions(trial.Client).PrepareAsync(report, cancellation);
+        FirstDecisions = watch.Elapsed;
+        await new TrialModel(trial.Instance, trial.Broker, trial.Client, TimeProvider.System).ServeAsync(
+            TrialModel.Make(seed: 1, TimeProvider.System.GetUtcNow(), cancellation), cancellation);
     }
 
-    /// <summary>Chooses what to ask for and waits for the system to come to rest. Jobs count from then on.</summary>
+    /// <summary>Chooses what to ask for and waits for the system to come to rest.</summary>
     public async Task BeginAsync(CancellationToken cancellation)
     {
         _cursors = await ListAsync(Cursors, cancellation);
         _customers = await ListAsync(Customers, cancellation);
-        await new CpuMeter(_trial.Instance).IdleAsync(cancellation);
-        _jobs = await JobTimes.ReadAsync(_trial.Client, cancellation);
+        await new CpuMeter(trial.Instance).IdleAsync(cancellation);
     }
 
     /// <summary>Microseconds for one of <see cref="Rows"/>, from a few seconds of it.</summary>
     public async Task<double> CostAsync(string row, CancellationToken cancellation)
     {
-        using var http = _trial.Client.Connect();
+        using var http = trial.Client.Connect();
         Task<double> Read(string service, Func<long, string> path, double perSecond) => _meter.CostOfAsync(
             perSecond,
-            (number, stopped) => http.GetAsync(_trial.Client.Address(service, path(number)), stopped),
+            (number, stopped) => http.GetAsync(trial.Client.Address(service, path(number)), stopped),
             cancellation);
 
         return row switch
         {
-            "event" => (await _shop.RunAsync(CustomersMeasured, _ => { }, cancellation))
-                .Metrics["cpuMicrosecondsPerEvent"],
+            "event" => await CostOfEventAsync(cancellation),
             "features" => await Read("feature-store", n => $"/v1/features/customer/{Customer(n)}", 500),
             "profile" => await Read("profiling", n => $"/v1/customers/{Customer(n)}/profile", 500),
             "recommendations" => await Read(
                 "recommendation", n => $"/v1/recommendations?customerId={Customer(n)}", 500),
             "decision" => await _meter.CostOfAsync(
                 perSecond: 100,
-                (n, stopped) => http.PostAsJsonAsync(_trial.Client.Address("fraud", "/v1/assess"), Payment(n), stopped),
+                (n, stopped) => http.PostAsJsonAsync(trial.Client.Address("fraud", "/v1/assess"), Payment(n), stopped),
                 cancellation),
             "logPage" => await Read("ingestion", n => $"/v1/log?limit=100&after={_cursors[n % _cursors.Length]}", 100),
             _ => throw new ArgumentOutOfRangeException(nameof(row), row, "Not one of the rows."),
         };
     }
 
-    /// <summary>All costs since <see cref="BeginAsync"/>.</summary>
-    public async Task<GrowthCosts> EndAsync(CancellationToken cancellation)
+    /// <summary>Requests a second of the bare endpoint.</summary>
+    public async Task<double> MeasureBareAsync(CancellationToken cancellation)
     {
-        var jobs = (await JobTimes.ReadAsync(_trial.Client, cancellation)).MeansSince(_jobs);
         var bare = await BareEndpoint.MeasureAsync(
-            _trial.Client.Address("ingestion"), perSecond: 0, Lanes, cancellation);
-        return new GrowthCosts(_history, bare.Sent / bare.Seconds, Microseconds, jobs);
+            trial.Client.Address("ingestion"), perSecond: 0, Lanes, cancellation);
+        return bare.Sent / bare.Seconds;
+    }
+
+    /// <summary>Starts the services again, so that every job looks for work every few seconds.</summary>
+    public Task HurryJobsAsync(IReadOnlyDictionary<string, string> variables, CancellationToken cancellation) =>
+        trial.RestartWithAsync(
+            new Dictionary<string, string>(variables) { ["ECOM_TEST_JOB_SECONDS"] = $"{_jobInterval.Seconds}" },
+            cancellation);
+
+    /// <summary>Gives the jobs a small shop to work on. Mean milliseconds of a look, by service and job.</summary>
+    public async Task<IReadOnlyDictionary<string, double>> JobsAsync(CancellationToken cancellation)
+    {
+        var before = await JobTimes.ReadAsync(trial.Client, cancellation);
+        var turn = Task.Delay(_jobTurn, cancellation);
+        Events += await _shop.LoadAsync(CustomersForJobs, cancellation);
+        await turn;
+        return (await JobTimes.ReadAsync(trial.Client, cancellation)).MeansSince(before);
+    }
+
+    private async Task<double> CostOfEventAsync(CancellationToken cancellation)
+    {
+        var found = (await _shop.RunAsync(ShopBench.FewCustomers, _ => { }, cancellation)).Metrics;
+        Events += found["events"];
+        return found["cpuMicrosecondsPerEvent"];
     }
 
     private string Customer(long number) => _customers[number % _customers.Length];
@@ -113,7 +143,7 @@ internal sealed class GrowthProbe
 
     private async Task<string[]> ListAsync(string sql, CancellationToken cancellation)
     {
-        await using var connection = await _trial.OpenDatabaseAsync(cancellation);
+        await using var connection = await trial.OpenDatabaseAsync(cancellation);
         await using var command = connection.CreateCommand();
         command.CommandText = sql;
         command.CommandTimeout = 0;

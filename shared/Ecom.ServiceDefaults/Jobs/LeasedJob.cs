@@ -37,7 +37,8 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(interval);
+        using var timer = new PeriodicTimer(
+            JobHurry.Shorten(interval, Environment.GetEnvironmentVariable(JobHurry.Variable)));
         var outage = new Outage();
         do
         {

@@ -5,24 +5,28 @@ namespace Ecom.UnitTests.Lab.Bench;
 public sealed class GrowthBenchTests
 {
     [Fact]
-    public async Task Work_in_the_background_neither_hides_nor_raises_a_cost()
+    public async Task The_first_turn_and_those_without_a_cost_do_not_count()
     {
-        var turns = new Queue<double>([9_000, -400, -51, 0, -330, 810, 2_900, 790, 800, 40, 820, 780]);
+        var costs = new Queue<double>([9_000, -400, -51, 0, 810, 2_900, 790, -330, 800, 40]);
 
-        var costs = await GrowthBench.InTurnsAsync(
-            () => Task.FromResult(500.0), () => Task.FromResult(turns.Dequeue()));
+        var turns = await GrowthBench.InTurnsAsync(
+            () => Task.FromResult(500.0), () => Task.FromResult(costs.Dequeue()));
 
-        Assert.Equal((500, 800), costs);
+        Assert.Equal([810, 2_900, 790, 800, 40], turns.Select(turn => turn.Long));
     }
 
     [Fact]
-    public async Task A_machine_that_slows_down_is_not_taken_for_growth()
+    public async Task A_job_is_compared_in_the_turns_in_which_it_ended_in_both_systems()
     {
-        var cost = 100.0;
-        Task<double> Slower() => Task.FromResult(cost += 5);
+        var turn = 0;
+        Task<IReadOnlyDictionary<string, double>> Jobs(params string[] names) =>
+            Task.FromResult<IReadOnlyDictionary<string, double>>(names.ToDictionary(name => name, _ => turn * 1.0));
 
-        var (first, second) = await GrowthBench.InTurnsAsync(Slower, Slower);
+        var jobs = await GrowthBench.JobsInTurnsAsync(
+            () => Jobs("quick", "slow", "endless"), () => ++turn == 3 ? Jobs("quick", "slow") : Jobs("quick"));
 
-        Assert.InRange(second / first, 1, 1.05);
+        Assert.Equal([2, 3, 4, 5, 6], jobs["quick"].Select(one => one.Long));
+        Assert.Equal([new Turn(2, 3)], jobs["slow"]);
+        Assert.Empty(jobs["endless"]);
     }
 }

@@ -7,28 +7,38 @@ public sealed class GrowthCostsTests
     [Fact]
     public void Each_row_is_held_against_the_bar()
     {
-        var few = Costs(read: 100, page: 100, job: 5);
-        var many = Costs(read: 110, page: 130, job: 50);
+        var results = Costs(read: [new(100, 110)], job: [new(5, 50)]).ToResults();
 
-        var result = many.ToResult(few, many.NoticedJobs(few));
-
+        var many = results[1];
         Assert.Equal(
-            [("readGrowth", 1.1, true), ("pageGrowth", 1.3, false), ("lists growth", 2.5, false)],
-            result.Targets.Select(row => (row.Key, result.Metrics[row.Key], row.Value.Meets(result.Metrics[row.Key]))));
-        Assert.Equal(result.Metrics.Keys, few.ToResult(few, many.NoticedJobs(few)).Metrics.Keys);
+            [("readGrowth", 1.1, true), ("lists growth", 2.5, false)],
+            many.Targets.Select(row => (row.Key, many.Metrics[row.Key], row.Value.Meets(many.Metrics[row.Key]))));
+        Assert.Equal(many.Metrics.Keys, results[0].Metrics.Keys);
+        Assert.Equal(1, results[0].Metrics["lists growth"]);
     }
 
     [Fact]
-    public void A_job_that_ran_in_one_system_only_is_not_compared()
+    public void A_machine_that_slows_down_is_not_taken_for_growth()
     {
-        var few = Costs(read: 100, page: 100, job: 5) with { JobMilliseconds = new Dictionary<string, double>() };
+        Turn[] turns = [new(100, 100), new(100, 100), new(100, 200), new(200, 200), new(200, 200)];
 
-        Assert.Empty(Costs(read: 100, page: 100, job: 50).NoticedJobs(few));
+        Assert.Equal(1, Costs(turns, job: turns).ToResults()[1].Metrics["readGrowth"]);
     }
 
-    private static GrowthCosts Costs(double read, double page, double job) => new(
-        0,
-        1,
-        new Dictionary<string, double> { ["read"] = read, ["page"] = page },
-        new Dictionary<string, double> { ["lists"] = job });
+    [Fact]
+    public void A_job_that_could_not_be_compared_is_named()
+    {
+        var result = Costs(read: [new(100, 100)], job: []).ToResults()[1];
+
+        Assert.DoesNotContain("lists growth", result.Metrics.Keys);
+        Assert.Contains("Not compared: lists did not end within a turn in both systems.", result.Notes);
+    }
+
+    private static GrowthCosts Costs(Turn[] read, Turn[] job) => new()
+    {
+        Facts = new Dictionary<string, Turn>(),
+        BarePerSecond = new(1, 1),
+        Microseconds = new Dictionary<string, IReadOnlyList<Turn>> { ["read"] = read },
+        JobMilliseconds = new Dictionary<string, IReadOnlyList<Turn>> { ["lists"] = job },
+    };
 }
