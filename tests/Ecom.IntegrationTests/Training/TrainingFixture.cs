@@ -117,18 +117,24 @@ internal sealed class TrainingFixture : IAsyncDisposable
         return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("runId").GetGuid();
     }
 
-    public Task<JsonElement> WaitForAsync(Guid run, string state) => Eventually.ReadAsync(
-        () => GetAsync($"/v1/runs/{run}"), answer => answer.GetProperty("state").GetString() == state, RunSeconds);
+    /// <summary>Waits for a state of a run; fails as soon as the run has ended in another.</summary>
+    public async Task<JsonElement> WaitForAsync(Guid run, string state)
+    {
+        var seen = await Eventually.ReadAsync(
+            () => GetAsync($"/v1/runs/{run}"),
+            answer => StateOf(answer) == state || StateOf(answer) is "succeeded" or "failed" or "cancelled",
+            RunSeconds);
+        Assert.True(StateOf(seen) == state, seen.ToString());
+        return seen;
+
+        static string? StateOf(JsonElement answer) => answer.GetProperty("state").GetString();
+    }
 
     /// <summary>Trains and waits for the version.</summary>
     public async Task<JsonElement> TrainAsync(string trainer, object? options = null)
     {
         var run = await StartRunAsync(trainer, options);
-        var ended = await Eventually.ReadAsync(
-            () => GetAsync($"/v1/runs/{run}"),
-            answer => answer.GetProperty("state").GetString() is "succeeded" or "failed" or "cancelled",
-            RunSeconds);
-        Assert.True(ended.GetProperty("state").GetString() == "succeeded", ended.ToString());
+        var ended = await WaitForAsync(run, "succeeded");
         var versions = await GetAsync($"/v1/models/{ended.GetProperty("model").GetString()}/versions");
         return versions.EnumerateArray().Single(version => version.GetProperty("runId").GetGuid() == run);
     }
@@ -161,7 +167,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
         _featureStore = WebApplication.CreateSlimBuilder().Build();
         _featureStore.Urls.Add("http://127.0.0.1:0");
         _featureStore.MapGet("/v1/history/interactions", AnswerAsync);
-        _featureStore.MapGet("/v1/history/ratings", AnswerAsync);
+        _featureStore.MapGet("/v1/history/ratings", AnswerRatingsAsync);
         _featureStore.MapGet("/v1/history/orders", () => Results.Bytes(Orders, "application/x-ndjson"));
         _featureStore.MapGet(
             "/v1/history/visits", () => Results.Bytes(Array.Empty<byte>(), "application/x-ndjson"));
@@ -179,6 +185,16 @@ internal sealed class TrainingFixture : IAsyncDisposable
         }
 
         await context.Response.BodyWriter.WriteAsync(PlantedTastes.ToBody(PlantedTastes.Lines().Take(1)));
+        await HoldAsync(context);
+    }
+
+    // An endless answer has no row: that of an interaction is no rating, and would end the run with an error.
+    private Task AnswerRatingsAsync(HttpContext context) =>
+        Interactions is null ? HoldAsync(context) : AnswerAsync(context);
+
+    private async Task HoldAsync(HttpContext context)
+    {
+        await context.Response.BodyWriter.FlushAsync();
         await Task.WhenAny(_released.Task, Task.Delay(Timeout.Infinite, context.RequestAborted));
     }
 
