@@ -1,8 +1,11 @@
+using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Microsoft.Extensions.Http.Resilience;
+using Polly;
 
 namespace Ecom.Cli.Demo;
 
@@ -11,8 +14,20 @@ internal sealed class SystemClient : IDisposable
 {
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
 
+    // A request over the key's rate limit was not carried out, so it is safe to send again after Retry-After.
+    private static readonly ResiliencePipeline<HttpResponseMessage> _withinLimit =
+        new ResiliencePipelineBuilder<HttpResponseMessage>()
+            .AddRetry(new HttpRetryStrategyOptions
+            {
+                MaxRetryAttempts = 10,
+                ShouldHandle = attempt =>
+                    ValueTask.FromResult(attempt.Outcome.Result?.StatusCode == HttpStatusCode.TooManyRequests),
+            })
+            .Build();
+
     private readonly InstanceDirectory _instance;
-    private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(100) };
+    private readonly HttpClient _http =
+        new(new ResilienceHandler(_withinLimit) { InnerHandler = new HttpClientHandler() });
 
     /// <exception cref="SetupException">No system has been started in the instance.</exception>
     public SystemClient(InstanceDirectory instance)
@@ -37,7 +52,7 @@ internal sealed class SystemClient : IDisposable
     {
         using var answer = await SendAsync(
             new HttpRequestMessage(HttpMethod.Get, Address(service, path)), cancellation);
-        return answer.StatusCode == System.Net.HttpStatusCode.NotFound
+        return answer.StatusCode == HttpStatusCode.NotFound
             ? null
             : await ReadAsync(answer, cancellation);
     }

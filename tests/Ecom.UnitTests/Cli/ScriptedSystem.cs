@@ -26,6 +26,13 @@ internal sealed class ScriptedSystem : IAsyncDisposable
         _server.Run(async http =>
         {
             await Task.Delay(http.Request.Path == Silent ? Timeout.Infinite : 0, http.RequestAborted);
+            if (Refusals.TryDequeue(out var status))
+            {
+                http.Response.StatusCode = status;
+                http.Response.Headers.RetryAfter = "0";
+                return;
+            }
+
             var answer = await AnswerAsync(http.Request);
             await (answer is null ? Results.NotFound() : Results.Json(answer)).ExecuteAsync(http);
         });
@@ -36,6 +43,9 @@ internal sealed class ScriptedSystem : IAsyncDisposable
 
     /// <summary>Bodies of the runs that were asked for.</summary>
     public ConcurrentQueue<JsonNode> Runs { get; } = [];
+
+    /// <summary>Statuses that the next requests get instead of an answer.</summary>
+    public ConcurrentQueue<int> Refusals { get; init; } = [];
 
     public bool HasChampion { get; set; }
 

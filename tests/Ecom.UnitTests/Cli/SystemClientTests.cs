@@ -1,0 +1,33 @@
+using Ecom.Cli.Demo;
+using Ecom.Cli.Infrastructure;
+
+namespace Ecom.UnitTests.Cli;
+
+public sealed class SystemClientTests
+{
+    [Fact]
+    public async Task A_request_over_the_rate_limit_is_sent_again_with_its_body()
+    {
+        await using var system = new ScriptedSystem { Refusals = new([429, 429]) };
+        system.Ends["als"] = "failed";
+        using var client = new SystemClient(await system.StartAsync());
+
+        var answer = await client.PostAsync("training", "/v1/runs", new { trainer = "als" }, default);
+
+        Assert.Equal("als", (string?)answer!["runId"]);
+        Assert.Single(system.Runs);
+    }
+
+    [Theory]
+    [InlineData(429, 1_000)]
+    [InlineData(503, 1)]
+    public async Task A_limit_that_never_lifts_is_reported_and_so_is_any_other_refusal(int status, int times)
+    {
+        await using var system = new ScriptedSystem { Refusals = new(Enumerable.Repeat(status, times)) };
+        using var client = new SystemClient(await system.StartAsync());
+
+        var error = await Assert.ThrowsAsync<SetupException>(() => client.GetAsync("fraud", "/v1/models", default));
+
+        Assert.Contains($"says {status}", error.Message);
+    }
+}
