@@ -47,7 +47,8 @@ services:
     shm_size: 256m
     command: >-
       postgres -c shared_buffers=256MB -c max_connections=120 -c max_locks_per_transaction=512
-      -c default_statistics_target=20
+      -c default_statistics_target=20 -c max_wal_size=512MB -c checkpoint_warning=0
+      -c recovery_init_sync_method=syncfs
     environment:
       POSTGRES_DB: ecom
       POSTGRES_USER: postgres

@@ -156,7 +156,10 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         shared_buffers = '{BufferMegabytes}MB'
         work_mem = '16MB'
         maintenance_work_mem = '128MB'
-        max_wal_size = '2GB'
+        # After a crash this much is replayed, at most: 2 GB took nearly a minute.
+        max_wal_size = '512MB'
+        checkpoint_warning = 0
+        recovery_init_sync_method = syncfs
         # The raw log has a partition a day: a query over years locks thousands of tables.
         max_locks_per_transaction = 512
         jit = off
