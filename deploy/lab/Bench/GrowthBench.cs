@@ -16,27 +16,25 @@ internal static class GrowthBench
     // Code is optimised after a few calls: else the short history would pay for it, and hide what grows.
     private static readonly Dictionary<string, string> _variables = new() { ["DOTNET_TC_CallCountThreshold"] = "8" };
 
-    /// <param name="events">Events of the short history.</param>
-    /// <param name="times">How many times as long the long one is.</param>
-    /// <param name="keep">Leaves both systems running.</param>
+    /// <param name="options">The histories.</param>
     /// <param name="report">Called with each stage.</param>
     /// <param name="cancellation">Stops the run.</param>
     /// <returns>Costs with the short history, and with the long one.</returns>
     public static async Task<IReadOnlyList<BenchResult>> RunAsync(
-        int events, int times, bool keep, Action<string> report, CancellationToken cancellation)
+        GrowthOptions options, Action<string> report, CancellationToken cancellation)
     {
         try
         {
-            using var young = await StartAsync(Repository.ComparedInstance, report, cancellation);
-            using var old = await StartAsync(Repository.FaultInstance, report, cancellation);
+            using var young = await StartAsync(Repository.ComparedInstance, resume: false, report, cancellation);
+            using var old = await StartAsync(Repository.FaultInstance, options.Resume, report, cancellation);
             var (few, many) = (new GrowthProbe(young), new GrowthProbe(old));
-            await few.PrepareAsync(events, report, cancellation);
-            await many.PrepareAsync(few.Events * times, report, cancellation);
+            await few.PrepareAsync(options.Events, report, cancellation);
+            await many.PrepareAsync(few.Events * options.Times, report, cancellation);
             return (await CompareAsync(few, many, report, cancellation)).ToResults();
         }
         finally
         {
-            if (!keep)
+            if (!options.Keep)
             {
                 report("removing the systems");
                 await EcomSystem.RemoveAsync(Repository.ComparedInstance, CancellationToken.None);
@@ -85,10 +83,11 @@ internal static class GrowthBench
             ]);
     }
 
-    private static Task<TrialSystem> StartAsync(string folder, Action<string> report, CancellationToken cancellation)
+    private static Task<TrialSystem> StartAsync(
+        string folder, bool resume, Action<string> report, CancellationToken cancellation)
     {
         report($"starting a system of its own in {folder}");
-        var options = new FaultOptions { Folder = folder, Variables = _variables };
+        var options = new FaultOptions { Folder = folder, Resume = resume, Variables = _variables };
         return TrialSystem.StartAsync(options, _ => { }, cancellation);
     }
 

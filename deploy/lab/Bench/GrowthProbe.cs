@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Net.Http.Json;
 using Ecom.Cli.Training;
 using Ecom.Lab.Bench.Faults;
@@ -45,13 +46,20 @@ internal sealed class GrowthProbe(TrialSystem trial)
     /// <summary>How long the first lists, segments, rules and forecasts took.</summary>
     public TimeSpan FirstDecisions { get; private set; }
 
-    /// <summary>Sends that many events of a shop's mix, and puts the same kinds of models in force.</summary>
+    /// <summary>Fills up to that many events with a shop's mix, and puts the same kinds of models in force.</summary>
     public async Task PrepareAsync(double events, Action<string> report, CancellationToken cancellation)
     {
-        Events = await _shop.FillAsync(events, report, cancellation);
+        var stored = await ListAsync("select count(*)::text from ingestion.events", cancellation);
+        Events = double.Parse(stored[0], CultureInfo.InvariantCulture);
+        Events += await _shop.FillAsync(events - Events, report, cancellation);
         var watch = Stopwatch.StartNew();
-        await new TrainingRuns(trial.Client, "bench").RunAsync(_models, report, cancellation);
+        var errors = await new TrainingRuns(trial.Client, "bench").RunAsync(_models, report, cancellation);
         Training = watch.Elapsed;
+        foreach (var (trainer, error) in errors.Where(run => run.Value is not null))
+        {
+            report($"measuring without {trainer}: {error}");
+        }
+
         watch.Restart();
 
         // Whatever the gate said: both systems must do the same work.

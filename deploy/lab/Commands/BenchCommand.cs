@@ -32,7 +32,7 @@ internal static class BenchCommand
         Footprint(),
         Restart(),
         FullRebuild(),
-        Growth(),
+        GrowthBenchCommand.Create(),
         Fraud(),
         ForecastBenchCommand.Create(),
         FaultsCommand.Create(),
@@ -328,27 +328,6 @@ internal static class BenchCommand
                     context.Report,
                     cancellation),
             ],
-            parsed.GetValue(json),
-            cancellation));
-        return command;
-    }
-
-    private static Command Growth()
-    {
-        var events = Whole("--events", "Events of the short history.", 100_000, least: 1_000, most: 10_000_000);
-        var times = Whole("--times", "How many times as long the long history is.", 100, least: 2, most: 1_000);
-        var keep = new Option<bool>("--keep") { Description = "Leaves both systems running, to look into them." };
-        var json = Json();
-        var command = new Command(
-            "growth",
-            "What events, reads, decisions and jobs cost with a short history and with a long one, in two systems "
-                + "made for it and deleted afterwards. Ten million events take one to two hours and 30 GB of disk.")
-        {
-            events, times, keep, json,
-        };
-        command.SetAction((parsed, cancellation) => ShowAsync(
-            report => GrowthBench.RunAsync(
-                parsed.GetValue(events), parsed.GetValue(times), parsed.GetValue(keep), report, cancellation),
             parsed.GetValue(json),
             cancellation));
         return command;

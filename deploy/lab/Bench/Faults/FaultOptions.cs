@@ -6,6 +6,9 @@ internal sealed record FaultOptions
     /// <summary>Folder of the instance that is made for the run; whatever is in it is deleted first.</summary>
     public required string Folder { get; init; }
 
+    /// <summary>Whether the system in the folder is started as it is instead.</summary>
+    public bool Resume { get; init; }
+
     /// <summary>Events of a round; each fault gets an equal share.</summary>
     public int Events { get; init; } = 100_000;
 

@@ -45,11 +45,15 @@ internal sealed class TrialSystem : IDisposable
         return http;
     }
 
-    /// <summary>Deletes what an earlier run left and brings everything up.</summary>
+    /// <summary>Deletes what an earlier run left, unless it is resumed, and brings everything up.</summary>
     public static async Task<TrialSystem> StartAsync(
         FaultOptions options, Action<string> report, CancellationToken cancellation)
     {
-        await EcomSystem.RemoveAsync(options.Folder, cancellation);
+        if (!options.Resume)
+        {
+            await EcomSystem.RemoveAsync(options.Folder, cancellation);
+        }
+
         if (!options.Built)
         {
             var main = new InstanceDirectory(Repository.MainInstance);
