@@ -11,21 +11,35 @@ public static class Eventually
     private const int ReadsPerSecond = 2;
 
     /// <summary>Reads until the value fits; fails with the last value seen when the time is over.</summary>
-    /// <remarks>A machine that stood still meanwhile is given its reads all the same.</remarks>
+    /// <remarks>
+    /// A key or an element that is missing may still come, so it counts as a value that does not fit. A machine that
+    /// stood still meanwhile is given its reads all the same.
+    /// </remarks>
     public static async Task<T> ReadAsync<T>(Func<Task<T>> read, Func<T, bool> fits, int seconds = Patience)
     {
         var watch = Stopwatch.StartNew();
         for (var reads = 1; ; reads++)
         {
-            var value = await read();
-            if (fits(value))
+            object? seen;
+            try
             {
-                return value;
+                var value = await read();
+                if (fits(value))
+                {
+                    return value;
+                }
+
+                seen = value;
+            }
+            catch (Exception missing) when (
+                missing is KeyNotFoundException or IndexOutOfRangeException or ArgumentOutOfRangeException)
+            {
+                seen = missing;
             }
 
             if (watch.Elapsed > TimeSpan.FromSeconds(seconds) && reads >= seconds * ReadsPerSecond)
             {
-                Assert.Fail($"Not within {seconds} s. Last seen: {value}");
+                Assert.Fail($"Not within {seconds} s. Last seen: {seen}");
             }
 
             // Reads cost processor time, which whatever is awaited needs: the longer it takes, the fewer of them.

@@ -58,7 +58,7 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
 
         _clock.Advance(TimeSpan.FromDays(60));
         await PublishAsync(Identified("ann", "DE", _clock.GetUtcNow()));
-        var later = await InterestsAsync("ann", one => Share(one, "Mugs") < 0.4);
+        var later = await InterestsAsync("ann", one => Share(one, "Mugs") is > 0 and < 0.4);
         Assert.InRange(Share(later, "Mugs"), 0.3, 0.35);
 
         await PublishAsync(Erased("ann", now));
