@@ -18,6 +18,7 @@ internal static class TrainingChild
 
     public static async Task<int> RunAsync()
     {
+        await LowPriority.ApplyAsync();
         var progress = new TrainingProgress(Console.OpenStandardOutput());
         using var input = new StreamReader(Console.OpenStandardInput());
         var line = await input.ReadLineAsync();
@@ -28,9 +29,6 @@ internal static class TrainingChild
         }
 
         _ = Task.Run(() => EndWithParentAsync(input));
-        using var self = Process.GetCurrentProcess();
-        // Requests go before training on a machine that both share.
-        self.PriorityClass = ProcessPriorityClass.BelowNormal;
         try
         {
             progress.Finish(await TrainAsync(task, progress));

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
@@ -58,6 +59,26 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         await Eventually.BeTrueAsync(() => Task.FromResult(!training.HasWorkLeft()));
         using var again = await training.PostAsync($"/v1/runs/{run}/cancel", new { });
         Assert.Equal(HttpStatusCode.OK, again.StatusCode);
+    }
+
+    [Fact]
+    public async Task A_run_gives_way_with_all_its_threads_and_the_service_does_not()
+    {
+        const string OwnGroup = "/proc/self/autogroup";
+        var before = File.Exists(OwnGroup) ? await File.ReadAllTextAsync(OwnGroup) : null;
+        await using var training = await TrainingFixture.StartAsync(backends);
+        training.Interactions = null;
+
+        var run = await training.StartRunAsync("als");
+
+        await Eventually.BeTrueAsync(() => Task.FromResult(training.KeySeen is not null));
+        using var child = Process.GetProcessById(ChildOf(run)!.Value);
+        Assert.All(child.Threads.Cast<ProcessThread>(), thread => Assert.InRange(thread.CurrentPriority, 10, 19));
+        if (before is not null)
+        {
+            Assert.EndsWith("nice 10\n", await File.ReadAllTextAsync($"/proc/{child.Id}/autogroup"));
+            Assert.Equal(before, await File.ReadAllTextAsync(OwnGroup));
+        }
     }
 
     [Fact]

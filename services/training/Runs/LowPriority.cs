@@ -1,0 +1,71 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using System.Text;
+
+namespace Ecom.Training.Runs;
+
+/// <summary>Lets requests go before training on a machine that both share.</summary>
+internal static class LowPriority
+{
+    // About a tenth of the usual share of a busy processor, and all of an idle one.
+    private const int Niceness = 10;
+    private const int Attempts = 5;
+    private const string Group = "/proc/self/autogroup";
+
+    /// <summary>Lowers the priority of this process.</summary>
+    /// <remarks>
+    /// On Linux each thread has a priority of its own, which new ones inherit. Where the processor is first divided
+    /// among sessions, as on Debian, that counts only within a session: so the process gets its own, and lowers it too.
+    /// </remarks>
+    public static async Task ApplyAsync()
+    {
+        using var self = Process.GetCurrentProcess();
+        self.PriorityClass = ProcessPriorityClass.BelowNormal;
+        if (!OperatingSystem.IsLinux())
+        {
+            return;
+        }
+
+        foreach (ProcessThread thread in self.Threads)
+        {
+            // Fails only for a thread that has ended, or is lower already.
+            _ = SetPriority(0, thread.Id, Niceness);
+        }
+
+        if (File.Exists(Group) && StartSession() >= 0)
+        {
+            await LowerSessionAsync();
+        }
+    }
+
+    // Linux takes ten such changes a second, of all processes together.
+    private static async Task LowerSessionAsync()
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                await using var group = new FileStream(Group, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, 0);
+                await group.WriteAsync(Encoding.ASCII.GetBytes($"{Niceness}"));
+                return;
+            }
+            catch (IOException) when (attempt < Attempts)
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(110));
+            }
+            catch (Exception refusal) when (refusal is IOException or UnauthorizedAccessException)
+            {
+                await Console.Error.WriteLineAsync($"This run may slow other services down: {refusal.Message}");
+                return;
+            }
+        }
+    }
+
+    [DllImport("libc", EntryPoint = "setpriority")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int SetPriority(int kind, int id, int niceness);
+
+    [DllImport("libc", EntryPoint = "setsid")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int StartSession();
+}
