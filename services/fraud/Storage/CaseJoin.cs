@@ -21,6 +21,7 @@ internal static class CaseJoin
         Suspicion suspicion,
         CancellationToken cancellation)
     {
+        // Ordered by the bare column, PostgreSQL may go through all cases in that order, expecting an early match.
         const string Join = """
             update cases
             set version = version + 1, changed_at = @now
@@ -29,7 +30,7 @@ internal static class CaseJoin
                 where state in ('open', 'investigating')
                     and (dedup_base = @DedupBase or customer_id = @CustomerId or device_id = @DeviceId
                         or case_id = any(array(select case_id from alerts where ring_id = any(@Rings))))
-                order by position
+                order by position + 0
                 limit 1
                 for update)
             returning case_id, version, state

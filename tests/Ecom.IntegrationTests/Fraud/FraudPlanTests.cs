@@ -240,15 +240,26 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     }
 
     [Fact]
+    public async Task A_new_alert_costs_the_same_among_many_open_cases()
+    {
+        // Few enough that reading them in their order seems the quickest way to the oldest that fits.
+        await RunAsync($"""
+            truncate cases cascade;
+            insert into cases (case_id, dedup_base, customer_id, device_id, opened_at, changed_at)
+            select gen_random_uuid(), i, i, i, now(), now() from generate_series(1, {Most} + 500) as i;
+            analyze cases
+            """);
+        await FollowOnceAsync();
+        var listed = FraudFixture.Payment("next", "c40", "other", _now);
+
+        await AssertCheapAsync<DecisionStore>(async decisions =>
+            Assert.NotNull((await decisions.DecideAsync(listed, Arrival.Request, default)).AlertId));
+    }
+
+    [Fact]
     public async Task A_payment_costs_the_same_among_many()
     {
-        // What decisions need in memory.
-        foreach (var follower in Get<IEnumerable<IHostedService>>()
-            .Where(one => one is GenerationWatch or CurrentRules or CurrentModels))
-        {
-            await follower.StartAsync(default);
-            await follower.StopAsync(default);
-        }
+        await FollowOnceAsync();
 
         // On no list; on one, again; of a ring whose customers have open alerts.
         foreach (var (number, customer) in new[] { Many * 3 / 2, 39, 39, (2 * Many) - 1 }.Index())
@@ -274,6 +285,17 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
 
     // Of the alert that payment p1, p3, … raised, and of its case.
     private static Guid IdOf(int number) => new($"{number:x32}");
+
+    // What decisions need in memory.
+    private async Task FollowOnceAsync()
+    {
+        foreach (var follower in Get<IEnumerable<IHostedService>>()
+            .Where(one => one is GenerationWatch or CurrentRules or CurrentModels))
+        {
+            await follower.StartAsync(default);
+            await follower.StopAsync(default);
+        }
+    }
 
     // After some calls PostgreSQL may keep one plan of a statement for all arguments; here it does so at once.
     private async Task KeepPlansAsync()
