@@ -8,9 +8,13 @@ internal static class DebianPackages
     public const string RedisProgram = "/usr/bin/redis-server";
     public const string RabbitMqProgram = "/usr/lib/rabbitmq/bin/rabbitmq-server";
     public const string RabbitMqControl = "/usr/lib/rabbitmq/bin/rabbitmqctl";
+    public const string PgBouncerProgram = "/usr/sbin/pgbouncer";
 
     /// <summary>A browser, for tests.</summary>
     public const string Chromium = "chromium";
+
+    /// <summary>A connection pooler, for tests.</summary>
+    public const string PgBouncer = "pgbouncer";
 
     /// <summary>Brings Node.js too.</summary>
     public const string Npm = "npm";
@@ -102,6 +106,7 @@ internal static class DebianPackages
         PostgresPackage => PostgresPrograms() is not null,
         RedisPackage => File.Exists(RedisProgram),
         RabbitMqPackage => File.Exists(RabbitMqProgram),
+        PgBouncer => File.Exists(PgBouncerProgram),
         _ => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
             .Any(folder => File.Exists(Path.Combine(folder, package))),
     };

@@ -18,12 +18,13 @@ internal sealed record CountedPayment(string PaymentId, ShopEvent Event, bool Ha
     public static async Task<CountedPayment?> OfAsync(
         NpgsqlConnection connection, PendingPayment pending, CancellationToken cancellation)
     {
-        const string Note = """
+        const string Note = $"""
             with known as (
                 update decisions set succeeded = @Succeeded where payment_id = @PaymentId and succeeded is null)
             insert into uncounted (payment_id, attempt, outcome, since)
             values (@PaymentId, false, true, @DecidedAt)
-            on conflict (payment_id) do update set outcome = true
+            on conflict (payment_id) do update set outcome = true;
+            {Locks.CommitAndKeep}
             """;
 
         if (pending.Decision is not { } decision)

@@ -116,7 +116,7 @@ internal sealed class DecisionStore
         }
         catch
         {
-            await Locks.ReleaseAsync(connection);
+            await Locks.AbandonAsync(connection);
             throw;
         }
     }
@@ -132,7 +132,7 @@ internal sealed class DecisionStore
         }
         finally
         {
-            await Locks.ReleaseAsync(connection);
+            await Locks.AbandonAsync(connection);
         }
 
         await JudgeAsync([pending], cancellation);
@@ -152,7 +152,7 @@ internal sealed class DecisionStore
         }
         catch
         {
-            await Locks.ReleaseAsync(connection);
+            await Locks.AbandonAsync(connection);
             throw;
         }
     }

@@ -33,8 +33,10 @@ internal sealed class DecisionWriter(
         {
             await using var batch = new NpgsqlBatch(connection);
             await AddAsync(batch, quiet, cancellation);
-            outbox.Add(batch, [.. quiet.Select(pending => AlertWriter.Scored(pending.Decision!, pending.Trace?.Id))]);
+            Outbox.Add(batch, [.. quiet.Select(pending => AlertWriter.Scored(pending.Decision!, pending.Trace?.Id))]);
+            batch.Add(Locks.CommitAndKeep);
             await batch.ExecuteNonQueryAsync(cancellation);
+            outbox.WakeRelay();
             Array.ForEach(quiet, pending => Measure(pending, raises: false));
         }
 
@@ -96,7 +98,6 @@ internal sealed class DecisionWriter(
     {
         // What is written here belongs to the payment's trace, not to that of its group.
         Activity.Current = pending.Trace;
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
         if (pending.Ring is { RingId: not null } ring)
         {
             // What is one alert depends on the ring: it must not change meanwhile.
@@ -107,9 +108,11 @@ internal sealed class DecisionWriter(
         await AddAsync(batch, [pending], cancellation);
         if (!raises)
         {
-            outbox.Add(batch, [AlertWriter.Scored(pending.Decision!, pending.Trace?.Id)]);
+            Outbox.Add(batch, [AlertWriter.Scored(pending.Decision!, pending.Trace?.Id)]);
         }
 
+        // Alerts and cases are not all found by their keys.
+        batch.Add($"select {Locks.UsualPlans}");
         await batch.ExecuteNonQueryAsync(cancellation);
         var alertId = raises
             ? await alerts.RaiseAsync(connection, pending.Payment, pending.Decision!, pending.Ring, cancellation)
@@ -119,7 +122,8 @@ internal sealed class DecisionWriter(
             await AlertWriter.FollowRingsAsync(connection, pending.Ring, cancellation);
         }
 
-        await transaction.CommitAsync(cancellation);
+        await connection.ExecuteAsync(Locks.CommitAndKeep, null, cancellation);
+        outbox.WakeRelay();
         pending.Decide(pending.Decision! with { AlertId = alertId });
     }
 

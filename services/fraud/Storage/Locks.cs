@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Data;
 using System.Security.Cryptography;
 using System.Text;
 using Ecom.Features;
@@ -22,6 +23,13 @@ internal static class Locks
     public const string OnePlan =
         "set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true)";
 
+    /// <summary>Expressions of SQL that end <see cref="OnePlan"/> early.</summary>
+    public const string UsualPlans =
+        "set_config('plan_cache_mode', null, true), set_config('enable_seqscan', null, true)";
+
+    /// <summary>A statement: commits what was written under <see cref="Hold"/>, and keeps the locks.</summary>
+    public const string CommitAndKeep = "commit and chain";
+
     private const string UnlockAll = "select pg_advisory_unlock_all()";
     private static readonly long _erasure = KeyOf("erasure");
     private static readonly long _rings = KeyOf("rings");
@@ -33,12 +41,17 @@ internal static class Locks
             .Append(KeyOf($"payment:{paymentId}"));
 
     /// <summary>
-    /// Adds to a batch: waits until no other writer holds one of the keys, and no erasure runs. What follows in the
-    /// batch sees what those before have written. Held until <see cref="Release"/> or <see cref="ReleaseAsync"/>; a
-    /// connection that goes back to the pool may hold them for long.
+    /// Adds to a batch: begins a transaction, and waits until no other writer holds one of the keys and no erasure
+    /// runs. What follows in the batch sees what those before have written.
     /// </summary>
+    /// <remarks>
+    /// Held until <see cref="Release"/> or <see cref="AbandonAsync"/>. Until then, commit only with
+    /// <see cref="CommitAndKeep"/>: a pooler such as PgBouncer hands a session that is between two transactions to its
+    /// next client, locks and all.
+    /// </remarks>
     public static void Hold(NpgsqlBatch batch, IEnumerable<long> keys)
     {
+        batch.Add("begin");
         batch.Add(
             $"select {OnePlan}, pg_advisory_lock_shared($1)", new NpgsqlParameter<long> { TypedValue = _erasure });
 
@@ -48,11 +61,19 @@ internal static class Locks
             new NpgsqlParameter<long[]> { TypedValue = [.. keys.Distinct().Order()] });
     }
 
-    /// <summary>Adds to a batch: gives back whatever its connection holds.</summary>
-    public static void Release(NpgsqlBatch batch) => batch.Add(UnlockAll);
+    /// <summary>Adds to a batch: commits, and gives back whatever its connection holds.</summary>
+    public static void Release(NpgsqlBatch batch)
+    {
+        batch.Add(CommitAndKeep);
+        batch.Add(UnlockAll);
+        batch.Add("commit");
+    }
 
-    public static Task ReleaseAsync(NpgsqlConnection connection) =>
-        connection.ExecuteAsync(UnlockAll, null, CancellationToken.None);
+    /// <summary>Drops what is not committed, and gives back whatever the connection holds.</summary>
+    /// <remarks>A connection that broke has lost both already.</remarks>
+    public static Task AbandonAsync(NpgsqlConnection connection) => connection.State == ConnectionState.Open
+        ? connection.ExecuteAsync($"rollback; {UnlockAll}", null, CancellationToken.None)
+        : Task.CompletedTask;
 
     /// <summary>Keeps erasures away until the open transaction ends.</summary>
     public static Task ShareErasureAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
@@ -67,7 +88,7 @@ internal static class Locks
     /// Adds to a batch: waits until nobody else changes rings, and keeps them away until the open transaction ends.
     /// </summary>
     public static void HoldRings(NpgsqlBatch batch) =>
-        batch.Add("select pg_advisory_xact_lock($1)", new NpgsqlParameter<long> { TypedValue = _rings });
+        batch.Add($"select {OnePlan}, pg_advisory_xact_lock($1)", new NpgsqlParameter<long> { TypedValue = _rings });
 
     /// <summary>The same at once.</summary>
     public static Task HoldRingsAsync(NpgsqlConnection connection, CancellationToken cancellation) =>

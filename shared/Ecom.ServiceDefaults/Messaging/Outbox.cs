@@ -1,4 +1,6 @@
+using System.Data;
 using System.Text.Json;
+using System.Threading.Channels;
 using Ecom.ServiceDefaults.Storage;
 using MassTransit.Serialization;
 using Npgsql;
@@ -7,17 +9,18 @@ using NpgsqlTypes;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>Messages that wait in the database to be published: table <c>outbox</c>, one row per bus message.</summary>
-public sealed class Outbox(NpgsqlDataSource database, ServiceIdentity identity)
+public sealed class Outbox(NpgsqlDataSource database)
 {
     // MassTransit's own options indent: a third of every message would be spaces.
     private static readonly JsonSerializerOptions _json =
         new(SystemTextJsonMessageSerializer.Options) { WriteIndented = false };
 
-    /// <summary>The channel that tells the relay of new rows.</summary>
-    internal string Channel => $"outbox_{identity.Schema}";
+    private readonly Channel<bool> _news = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
     /// <summary>
     /// Adds messages in the connection's open transaction; a message id that waits already is left as it is.
+    /// They leave when the connection is closed, or else within a second of the commit.
     /// </summary>
     public async Task AddAsync(
         NpgsqlConnection connection, IReadOnlyCollection<OutboxMessage> messages, CancellationToken cancellation)
@@ -27,15 +30,18 @@ public sealed class Outbox(NpgsqlDataSource database, ServiceIdentity identity)
             return;
         }
 
+        // Npgsql has no event for a commit, but one for the closing that follows it.
+        connection.StateChange -= WakeWhenClosed;
+        connection.StateChange += WakeWhenClosed;
         await using var batch = new NpgsqlBatch(connection);
         Add(batch, messages);
         await batch.ExecuteNonQueryAsync(cancellation);
     }
 
-    /// <summary>Adds messages by a batch, which is or belongs to a transaction.</summary>
+    /// <summary>Adds messages by a batch. Call <see cref="WakeRelay"/> once it is committed.</summary>
     /// <param name="batch">Where to.</param>
     /// <param name="messages">At least one.</param>
-    public void Add(NpgsqlBatch batch, IReadOnlyCollection<OutboxMessage> messages)
+    public static void Add(NpgsqlBatch batch, IReadOnlyCollection<OutboxMessage> messages)
     {
         const string Sql = """
             insert into outbox (message_id, message_type, body, trace_parent)
@@ -54,8 +60,13 @@ public sealed class Outbox(NpgsqlDataSource database, ServiceIdentity identity)
                 NpgsqlDbType = NpgsqlDbType.Array | NpgsqlDbType.Text,
             },
             new NpgsqlParameter<string?[]> { TypedValue = [.. messages.Select(m => m.TraceParent)] });
-        batch.Add("select pg_notify($1, '')", new NpgsqlParameter<string> { TypedValue = Channel });
     }
+
+    /// <summary>Lets the relay of this process look for rows now.</summary>
+    public void WakeRelay() => _news.Writer.TryWrite(true);
+
+    /// <summary>Waits until there may be rows that were not there when the last wait ended.</summary>
+    internal async Task WaitForRowsAsync(CancellationToken cancellation) => await _news.Reader.ReadAsync(cancellation);
 
     /// <summary>Rows that wait, and the age of the oldest.</summary>
     public async Task<OutboxBacklog> ReadBacklogAsync(CancellationToken cancellation)
@@ -79,6 +90,14 @@ public sealed class Outbox(NpgsqlDataSource database, ServiceIdentity identity)
     /// <summary>The same for a type that is known only at run time.</summary>
     public static object Deserialize(byte[] json, Type type) => JsonSerializer.Deserialize(json, type, _json)
         ?? throw new ArgumentException("There is no message in it.", nameof(json));
+
+    private void WakeWhenClosed(object? connection, StateChangeEventArgs change)
+    {
+        if (change.CurrentState == ConnectionState.Closed)
+        {
+            WakeRelay();
+        }
+    }
 
     private static string TypeName(Type type) => $"{type.FullName}, {type.Assembly.GetName().Name}";
 }

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using System.Numerics;
-using Dapper;
 using Ecom.ServiceDefaults.Storage;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -11,16 +10,15 @@ namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
 /// Publishes what waits in the outbox: claims rows, publishes them with confirms, deletes them, all in one
-/// transaction, so that a crash publishes again rather than never. Woken by notify, with polling as a net.
+/// transaction, so that a crash publishes again rather than never. Woken by writers and by the watch.
 /// </summary>
 /// <remarks>
 /// Several workers, each with a channel of its own and at most <see cref="RowsAtOnce"/> unconfirmed messages; they and
-/// other replicas skip each other's rows. One of them listens, and wakes the others while there is more than a batch.
+/// other replicas skip each other's rows. One of them waits, and starts the others while there is more than a batch.
 /// </remarks>
 internal sealed partial class OutboxRelay(
     NpgsqlDataSource database,
     Outbox outbox,
-    OutboxWatch watch,
     Broker broker,
     SubscriberGate gate,
     IOptions<MessagingOptions> options,
@@ -49,7 +47,6 @@ internal sealed partial class OutboxRelay(
         """;
 
     private const int RowsAtOnce = 256;
-    private static readonly TimeSpan _pollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan _publishTimeout = TimeSpan.FromSeconds(20);
     private static readonly Meter _meter = new("Ecom.Messaging");
     private static readonly Counter<long> _published =
@@ -64,7 +61,8 @@ internal sealed partial class OutboxRelay(
         {
             try
             {
-                await RelayUntilDisturbedAsync(stoppingToken);
+                await gate.WaitAsync(stoppingToken);
+                await RelayWhileOpenAsync(stoppingToken);
                 failures = 0;
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -87,31 +85,9 @@ internal sealed partial class OutboxRelay(
         }
     }
 
-    private async Task RelayUntilDisturbedAsync(CancellationToken cancellation)
-    {
-        await using var listener = await database.OpenConnectionAsync(cancellation);
-        await listener.ExecuteAsync($"listen {outbox.Channel}");
-        try
-        {
-            while (true)
-            {
-                await gate.WaitAsync(cancellation);
-                await RelayUntilEmptyAsync(listener, cancellation);
-            }
-        }
-        finally
-        {
-            // The connection goes back to the pool: it must not go on listening there.
-            if (listener.State == System.Data.ConnectionState.Open)
-            {
-                await listener.ExecuteAsync("unlisten *");
-            }
-        }
-    }
-
     // Channels live as long as the gate need not look again. While the broker confirms one batch, what came meanwhile
     // is already on its way as the next.
-    private async Task RelayUntilEmptyAsync(NpgsqlConnection listener, CancellationToken cancellation)
+    private async Task RelayWhileOpenAsync(CancellationToken cancellation)
     {
         await using var first = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
         await using var second = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
@@ -132,7 +108,7 @@ internal sealed partial class OutboxRelay(
                         .Select(_ => HelpAsync(cancellation)));
                 }
 
-                await WaitForRowsAsync(listener, cancellation);
+                await outbox.WaitForRowsAsync(cancellation);
             }
         }
         finally
@@ -141,14 +117,6 @@ internal sealed partial class OutboxRelay(
         }
 
         await unconfirmed;
-    }
-
-    // Rows come without a notification when another replica died with them: the watch sees those.
-    private async Task WaitForRowsAsync(NpgsqlConnection listener, CancellationToken cancellation)
-    {
-        while (!await listener.WaitAsync(_pollInterval, cancellation) && watch.Rows == 0 && gate.IsOpen)
-        {
-        }
     }
 
     // A backlog: workers until none is left.

@@ -31,5 +31,10 @@ public sealed class OutboxWatch(Outbox outbox, ILogger<OutboxWatch> logger)
         Volatile.Write(ref _rows, backlog.Rows);
         _backlog.Record(backlog.Rows);
         _oldestAge.Record(backlog.OldestSeconds);
+        if (backlog.Rows > 0)
+        {
+            // They may be those of a replica that died.
+            outbox.WakeRelay();
+        }
     }
 }

@@ -154,6 +154,11 @@ public sealed class Backends : IAsyncLifetime
         return postgres;
     }
 
+    /// <summary>Puts PgBouncer in front of a database.</summary>
+    /// <returns>The service's connection string.</returns>
+    public Task<string> StartOwnPgBouncerAsync(TestDatabase database) =>
+        OwnPgBouncer.StartAsync(new InstanceDirectory(OwnFolder()), database.ConnectionString);
+
     /// <summary>A Redis that only this class uses, and that it may kill, empty and start.</summary>
     public async Task<OwnRedis> StartOwnRedisAsync()
     {

@@ -1,0 +1,52 @@
+using Ecom.ServiceDefaults.Messaging;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.Logging.Abstractions;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Messaging;
+
+/// <summary>What wakes the relay of the outbox.</summary>
+public sealed class OutboxWakingTests(Backends backends) : IClassFixture<Backends>
+{
+    private static readonly TimeSpan _patience = TimeSpan.FromSeconds(30);
+    private static readonly OutboxMessage _message = new(Guid.NewGuid(), "tea", null);
+
+    [Fact]
+    public async Task A_writer_wakes_the_relay_once_its_rows_can_be_seen()
+    {
+        await using var database = await OpenAsync();
+        var outbox = new Outbox(database);
+        var woken = outbox.WaitForRowsAsync(default);
+
+        await using (var connection = await database.OpenConnectionAsync())
+        {
+            await using var transaction = await connection.BeginTransactionAsync();
+            await outbox.AddAsync(connection, [_message], default);
+            Assert.Equal(0, (await outbox.ReadBacklogAsync(default)).Rows);
+            Assert.False(woken.IsCompleted);
+            await transaction.CommitAsync();
+        }
+
+        await woken.WaitAsync(_patience);
+    }
+
+    [Fact]
+    public async Task The_watch_wakes_it_for_rows_of_another_replica()
+    {
+        await using var database = await OpenAsync();
+        var outbox = new Outbox(database);
+        using var watch = new OutboxWatch(outbox, NullLogger<OutboxWatch>.Instance);
+        await using var connection = await database.OpenConnectionAsync();
+        await new Outbox(database).AddAsync(connection, [_message], default);
+
+        await watch.StartAsync(default);
+
+        await outbox.WaitForRowsAsync(default).WaitAsync(_patience);
+        Assert.Equal(1, watch.Rows);
+        await watch.StopAsync(default);
+    }
+
+    private async Task<NpgsqlDataSource> OpenAsync() => NpgsqlDataSource.Create(
+        $"{(await backends.CreateDatabaseAsync("fraud")).ConnectionString};Search Path=fraud");
+}
