@@ -10,7 +10,7 @@ namespace Ecom.Features.Online;
 /// <para>
 /// KEYS: state, applied ids. ARGV: count of message ids and the ids, now (ms), then three groups of a count and that
 /// many pairs: fields to add to, fields where the greater text stays, fields where the greater number stays. Answers 1
-/// if all messages were new; 0, changing nothing, if any was applied before.
+/// if all messages were new; 0, changing nothing, if any was applied before. Without ids it is always applied.
 /// </para>
 /// <para>
 /// A new state is written as it comes. Sums never become Lua numbers: HINCRBY is exact in 64 bits. Texts are compared
@@ -28,7 +28,7 @@ internal sealed class ApplyScript
         local now = ARGV[ids + 2]
         if ids == 1 then
           if redis.call('ZADD', KEYS[2], 'NX', now, ARGV[2]) == 0 then return 0 end
-        else
+        elseif ids > 1 then
           local scored = {}
           for i, score in ipairs(redis.call('ZMSCORE', KEYS[2], unpack(ARGV, 2, ids + 1))) do
             if score then return 0 end
@@ -37,8 +37,9 @@ internal sealed class ApplyScript
           redis.call('ZADD', KEYS[2], unpack(scored))
         end
 
-        local pruned = 0
-        if redis.call('EXISTS', KEYS[1]) == 0 then
+        local left = redis.call('PTTL', KEYS[1])
+        local pruned, grown = 0, false
+        if left == -2 then
           for _ = 1, 3 do
             local last = at + 1 + 2 * tonumber(ARGV[at + 1])
             for first = at + 2, last, 2000 do
@@ -46,9 +47,13 @@ internal sealed class ApplyScript
             end
             at = last
           end
+          local size = (at - ids - 5) / 2
+          if size > 32 then redis.call('HSET', KEYS[1], '~size', size) end
         else
           local adds = tonumber(ARGV[at + 1])
-          for i = at + 2, at + 2 * adds, 2 do redis.call('HINCRBY', KEYS[1], ARGV[i], ARGV[i + 1]) end
+          for i = at + 2, at + 2 * adds, 2 do
+            if redis.call('HINCRBY', KEYS[1], ARGV[i], ARGV[i + 1]) == tonumber(ARGV[i + 1]) then grown = true end
+          end
           at = at + 1 + 2 * adds
 
           local function less(a, b)
@@ -83,12 +88,11 @@ internal sealed class ApplyScript
                 raised[#raised + 1], raised[#raised + 2] = fields[at], new
               end
             end
-            if #raised > 0 then redis.call('HSET', KEYS[1], unpack(raised)) end
+            if #raised > 0 and redis.call('HSET', KEYS[1], unpack(raised)) > 0 then grown = true end
           end
         end
 
-        local size = redis.call('HLEN', KEYS[1])
-        if size > 2 * pruned + 64 then
+        if grown and redis.call('HLEN', KEYS[1]) > 2 * pruned + 64 then
           local newest = tonumber(redis.call('HGET', KEYS[1], '~newest'))
           local oldest = {}
           for name, parts in string.gmatch(spec, '([^ ;]+)([^;]*);') do
@@ -97,7 +101,7 @@ internal sealed class ApplyScript
               oldest[name][level] = math.floor((newest - retention) / length)
             end
           end
-          local members, fields = {}, redis.call('HGETALL', KEYS[1])
+          local members, gone, fields = {}, {}, redis.call('HGETALL', KEYS[1])
           for i = 1, #fields, 2 do
             local field = fields[i]
             local name, part, rest = string.match(field, '^([^:~]+):(%l):(.*)$')
@@ -106,7 +110,7 @@ internal sealed class ApplyScript
             elseif part == 'm' then
               local seen = tonumber(fields[i + 1])
               if seen < oldest[name].s then
-                redis.call('HDEL', KEYS[1], field)
+                gone[#gone + 1] = field
               else
                 members[name] = members[name] or {}
                 table.insert(members[name], { seen, field })
@@ -114,7 +118,7 @@ internal sealed class ApplyScript
             elseif part then
               local level, index = string.match(rest, '^(%l)(%-?%d+)$')
               local first = level and oldest[name][level]
-              if first and tonumber(index) < first then redis.call('HDEL', KEYS[1], field) end
+              if first and tonumber(index) < first then gone[#gone + 1] = field end
             end
           end
           for _, list in pairs(members) do
@@ -122,17 +126,24 @@ internal sealed class ApplyScript
               table.sort(list, function(a, b) return a[1] > b[1] end)
               local limit = list[cap][1]
               for i = cap + 1, #list do
-                if list[i][1] < limit then redis.call('HDEL', KEYS[1], list[i][2]) end
+                if list[i][1] < limit then gone[#gone + 1] = list[i][2] end
               end
             end
+          end
+          for first = 1, #gone, 1000 do
+            redis.call('HDEL', KEYS[1], unpack(gone, first, math.min(first + 999, #gone)))
           end
           redis.call('HSET', KEYS[1], '~size', redis.call('HLEN', KEYS[1]))
         end
 
-        if redis.call('PTTL', KEYS[1]) < lifetime - 86400000 then
+        if left < lifetime - 86400000 then
           redis.call('PEXPIRE', KEYS[1], lifetime)
           redis.call('PEXPIRE', KEYS[2], lifetime)
-          redis.call('ZREMRANGEBYSCORE', KEYS[2], '-inf', '(' .. string.format('%.0f', now - kept))
+          if left ~= -2 then
+            redis.call('ZREMRANGEBYSCORE', KEYS[2], '-inf', '(' .. string.format('%.0f', now - kept))
+          end
+        elseif ids > 0 and redis.call('PTTL', KEYS[2]) == -1 then
+          redis.call('PEXPIRE', KEYS[2], lifetime)
         end
         return 1
         """;
@@ -147,7 +158,7 @@ internal sealed class ApplyScript
     {
         Text = string.Create(CultureInfo.InvariantCulture, $"""
             local spec = '{retention}'
-            local lifetime, kept, cap = {(long)lifetime.TotalMilliseconds}, {(long)kept.TotalMilliseconds}, {cap}
+            local lifetime, kept, cap = '{(long)lifetime.TotalMilliseconds}', {(long)kept.TotalMilliseconds}, {cap}
             {Lua}
             """);
         Hash = SHA1.HashData(Encoding.UTF8.GetBytes(Text));

@@ -64,7 +64,9 @@ public sealed class RedisFeatureStore(
     public string KeyOf(EntityKey entity) => $"{_prefixes[(int)entity.Kind]}{entity.Id}}}";
 
     /// <summary>Adds deltas, each once.</summary>
-    /// <returns>How many messages were new, summed over the entities.</returns>
+    /// <returns>
+    /// How many messages were new, summed over the entities; those without counts or sums always are.
+    /// </returns>
     /// <exception cref="RedisException">Redis failed. Some deltas may be in; applying all again adds the
     /// others.</exception>
     public async Task<int> ApplyAsync(IReadOnlyList<EntityDelta> deltas, CancellationToken cancellation)
@@ -226,29 +228,34 @@ public sealed class RedisFeatureStore(
 
     private RedisValue[] Arguments(EntityDelta delta)
     {
-        List<RedisValue> arguments =
-        [
-            delta.MessageIds.Count,
-            .. delta.MessageIds.Select(message => (RedisValue)message.ToByteArray()),
-            clock.GetUtcNow().ToUnixTimeMilliseconds(),
-        ];
         StateField[] fields = [.. StateCodec.Fields(delta.Partial)];
+
+        // Only sums change when they are applied twice.
+        var ids = Array.Exists(fields, field => field.Merge == FieldMerge.Add) ? delta.MessageIds : [];
+        var arguments = new RedisValue[2 + ids.Count + _merges.Length + (2 * fields.Length)];
+        var at = 0;
+        arguments[at++] = ids.Count;
+        foreach (var id in ids)
+        {
+            arguments[at++] = id.ToByteArray();
+        }
+
+        arguments[at++] = clock.GetUtcNow().ToUnixTimeMilliseconds();
         foreach (var merge in _merges)
         {
-            var count = arguments.Count;
-            arguments.Add(RedisValue.Null);
+            var count = at++;
             foreach (var field in fields)
             {
                 if (field.Merge == merge)
                 {
-                    arguments.Add(field.Name);
-                    arguments.Add(field.Value);
+                    arguments[at++] = field.Name;
+                    arguments[at++] = field.Value;
                 }
             }
 
-            arguments[count] = (arguments.Count - count - 1) / 2;
+            arguments[count] = (at - count - 1) / 2;
         }
 
-        return [.. arguments];
+        return arguments;
     }
 }

@@ -217,6 +217,25 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
+    public async Task Ids_are_kept_only_for_what_would_count_twice_and_expire_even_if_they_come_later()
+    {
+        var seen = new FeatureSet(_set.Definitions.Where(one => one.Aggregation == Aggregation.Distinct))
+            .Fold(Guid.NewGuid(), [Order(1)]);
+        var ids = _store.KeyOf(new EntityKey(EntityKind.Customer, "c1")) + ":applied";
+
+        await _store.ApplyAsync([.. seen, .. seen], default);
+
+        Assert.Equal(1, await ReadAsync("customer_products_1d"));
+        Assert.False(await _redis.GetDatabase().KeyExistsAsync(ids));
+
+        var counted = Message(new Random(5), [Order(2)]);
+        await _store.ApplyAsync([.. counted, .. counted], default);
+
+        Assert.Equal(1, await ReadAsync("customer_orders_1d"));
+        Assert.InRange((await _redis.GetDatabase().KeyTimeToLiveAsync(ids))!.Value.TotalDays, 371.9, 372);
+    }
+
+    [Fact]
     public async Task A_removed_entity_and_a_removed_member_leave_nothing()
     {
         await _store.ApplyAsync(Message(new Random(6), [Order(1)]), default);
