@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Storage;
+using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Recommendation.Placements;
 
@@ -30,8 +31,8 @@ internal sealed partial class ServedAnswers(AnswerStore store, ILogger<ServedAns
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(_interval);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        var ticks = new SharedTicks(_interval);
+        while (await ticks.WaitAsync(stoppingToken))
         {
             try
             {

@@ -32,7 +32,7 @@ internal sealed partial class RunQueue(
 
     private async Task WorkAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(options.Value.PollInterval);
+        var ticks = new SharedTicks(options.Value.PollInterval);
         var outage = new Outage();
         while (!stoppingToken.IsCancellationRequested)
         {
@@ -43,7 +43,7 @@ internal sealed partial class RunQueue(
                 }
 
                 outage.TryEnd();
-                await timer.WaitForNextTickAsync(stoppingToken);
+                await ticks.WaitAsync(stoppingToken);
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {

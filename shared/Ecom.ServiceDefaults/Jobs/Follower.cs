@@ -18,7 +18,7 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(interval);
+        var ticks = new SharedTicks(interval);
         var outage = new Outage();
         do
         {
@@ -39,7 +39,7 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
                 }
             }
         }
-        while (await timer.WaitForNextTickAsync(stoppingToken));
+        while (await ticks.WaitAsync(stoppingToken));
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot read {What}, keeping the last known state: {Reason}")]

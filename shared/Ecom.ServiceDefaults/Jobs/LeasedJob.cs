@@ -37,8 +37,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(
-            JobHurry.Shorten(interval, Environment.GetEnvironmentVariable(JobHurry.Variable)));
+        var ticks = new SharedTicks(JobHurry.Shorten(interval, Environment.GetEnvironmentVariable(JobHurry.Variable)));
         var outage = new Outage();
         do
         {
@@ -64,7 +63,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
                 }
             }
         }
-        while (await WaitAsync(timer, stoppingToken));
+        while (await ticks.WaitAsync(stoppingToken));
 
         await GiveBackAsync();
     }
@@ -76,18 +75,6 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
         span?.SetTag("ecom.job.name", name);
         span.Fail(error);
         LogFailed(error, name);
-    }
-
-    private static async Task<bool> WaitAsync(PeriodicTimer timer, CancellationToken stopping)
-    {
-        try
-        {
-            return await timer.WaitForNextTickAsync(stopping);
-        }
-        catch (OperationCanceledException)
-        {
-            return false;
-        }
     }
 
     private async Task RunIfFreeAsync(CancellationToken stopping)

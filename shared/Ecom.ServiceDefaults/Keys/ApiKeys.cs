@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Ecom.ServiceDefaults.Jobs;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -68,8 +69,8 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, ILogger<Api
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(_pollInterval);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        var ticks = new SharedTicks(_pollInterval);
+        while (await ticks.WaitAsync(stoppingToken))
         {
             LoadIfChanged();
         }
