@@ -132,10 +132,11 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         // Together: the start script is replaced by the Erlang machine, which then gets our signals itself.
         ["RABBITMQ_ALLOW_INPUT"] = "1",
         ["RABBITMQ_SERVER_START_ARGS"] = "-noinput",
-        // Schedulers neither spin nor wait for a core of their own: the machine has other work.
+        // Schedulers neither spin nor wait for a core of their own: the machine has other work. With one on every
+        // core, a message costs more, since they keep waking each other.
         ["RABBITMQ_SCHEDULER_BIND_TYPE"] = "u",
-        ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] =
-            "+sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1}",
+        ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = $"+S {Math.Max(1, Environment.ProcessorCount / 2)} "
+            + "+sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1}",
     };
 
     private void WriteSettings(string folder)

@@ -17,6 +17,10 @@ internal sealed class EventRecorder
 {
     private const int MostMessages = 256;
 
+    // Half of what a queue hands out at once: a backlog never waits.
+    private const int EnoughMessages = 32;
+    private static readonly TimeSpan _gathering = TimeSpan.FromMilliseconds(60);
+
     private readonly NpgsqlDataSource _database;
     private readonly OnlineFeatures _online;
     private readonly Months _months;
@@ -29,7 +33,10 @@ internal sealed class EventRecorder
         _online = online;
         _months = months;
         _erased = erased;
-        _groups = new MessageGroups<ReceivedMessage>(MostMessages, RecordTogetherAsync);
+        _groups = new MessageGroups<ReceivedMessage>(MostMessages, RecordTogetherAsync, longestGathering: _gathering)
+        {
+            Enough = EnoughMessages,
+        };
     }
 
     /// <summary>Records a message's events, together with other messages'.</summary>

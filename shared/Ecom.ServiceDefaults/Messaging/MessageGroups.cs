@@ -54,8 +54,11 @@ public sealed class MessageGroups<T>
         TimeSpan longestGathering = default)
     {
         (_mostMessages, _write, _keysOf) = (mostMessages, write, keysOf ?? (_ => []));
-        (_atOnce, _longestGathering) = (atOnce, longestGathering);
+        (_atOnce, _longestGathering, Enough) = (atOnce, longestGathering, mostMessages);
     }
+
+    /// <summary>Messages that end the gathering at once. Default: a full group.</summary>
+    public int Enough { get; init; }
 
     /// <summary>Returns when the message is written; throws what its writing threw.</summary>
     /// <param name="message">The message.</param>
@@ -67,7 +70,7 @@ public sealed class MessageGroups<T>
         lock (_lock)
         {
             _waiting.AddLast(waiting);
-            if (_waiting.Count >= _mostMessages)
+            if (_waiting.Count >= Enough)
             {
                 _gathered?.TrySetResult();
             }
@@ -106,7 +109,7 @@ public sealed class MessageGroups<T>
         Task gathered;
         lock (_lock)
         {
-            if (_waiting.Count == 0 || _waiting.Count >= _mostMessages)
+            if (_waiting.Count == 0 || _waiting.Count >= Enough)
             {
                 return;
             }

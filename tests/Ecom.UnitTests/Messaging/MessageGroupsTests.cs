@@ -55,6 +55,21 @@ public sealed class MessageGroupsTests
     }
 
     [Fact]
+    public async Task Enough_messages_end_the_gathering_before_the_group_is_full()
+    {
+        var groups = new MessageGroups<int>(3, WriteAsync, longestGathering: TimeSpan.FromHours(1)) { Enough = 2 };
+        var first = groups.WriteAsync(1, default);
+        await _firstIsRunning.Task;
+        var others = new[] { 2, 3, 4, 5 }.Select(message => groups.WriteAsync(message, default)).ToArray();
+
+        _firstMayEnd.SetResult();
+        await Task.WhenAll([first, .. others[..3]]);
+        await groups.WriteAsync(6, default).WaitAsync(TimeSpan.FromSeconds(30));
+
+        Assert.Equal([[1], [2, 3, 4], [5, 6]], _written);
+    }
+
+    [Fact]
     public async Task A_group_that_does_not_fill_is_written_after_a_while()
     {
         var groups = new MessageGroups<int>(3, WriteAsync, longestGathering: TimeSpan.FromMilliseconds(1));
