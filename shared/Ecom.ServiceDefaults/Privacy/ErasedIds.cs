@@ -26,7 +26,7 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
             on conflict (id_hash) do update set position = excluded.position
             """;
 
-        await connection.ExecuteAsync(Sql, new { Hashes = ids.Select(Hash).ToArray() }, cancellation);
+        await connection.ExecuteAsync(Sql, new { Hashes = HashesOf(ids) }, cancellation);
     }
 
     /// <summary>Which of the ids were erased; null and empty ids never were.</summary>
@@ -48,29 +48,34 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
     /// <returns>Reads the answer, when the reader stands before it.</returns>
     public ErasedQuestion Ask(NpgsqlBatch batch, IEnumerable<string?> ids)
     {
-        const string Sql = "select id_hash from erased_ids where id_hash = any($1)";
+        const string Sql = "select array_position($1, id_hash) from erased_ids where id_hash = any($1)";
 
-        var byHash = ids
-            .Where(id => !string.IsNullOrEmpty(id))
-            .Distinct()
-            .ToDictionary(id => Convert.ToHexString(Hash(id!)), id => id!);
-        byte[][] hashes = [.. byHash.Keys.Select(Convert.FromHexString)];
-        batch.Add(Sql, new NpgsqlParameter<byte[][]> { TypedValue = hashes });
-        return new ErasedQuestion(byHash);
+        string[] asked = [.. ids.OfType<string>().Where(id => id.Length > 0).Distinct()];
+        batch.Add(Sql, new NpgsqlParameter<byte[][]> { TypedValue = HashesOf(asked) });
+        return new ErasedQuestion(asked);
     }
 
-    private byte[] Hash(string id) => HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(id));
+    // Setting a key up takes several times as long as hashing an id with it.
+    private byte[][] HashesOf(IEnumerable<string> ids)
+    {
+        using var hash = IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, _key);
+        return [.. ids.Select(id =>
+        {
+            hash.AppendData(Encoding.UTF8.GetBytes(id));
+            return hash.GetHashAndReset();
+        })];
+    }
 }
 
-/// <summary>Ids by their hashes, of which it is asked which were erased.</summary>
+/// <summary>Ids of which it is asked which were erased.</summary>
 public sealed class ErasedQuestion
 {
-    private readonly Dictionary<string, string> _byHash;
+    private readonly string[] _ids;
 
-    internal ErasedQuestion(Dictionary<string, string> byHash) => _byHash = byHash;
+    internal ErasedQuestion(string[] ids) => _ids = ids;
 
     /// <summary>Whether nothing is asked.</summary>
-    internal bool IsEmpty => _byHash.Count == 0;
+    internal bool IsEmpty => _ids.Length == 0;
 
     /// <summary>Reads the result of the question, and no other.</summary>
     public async Task<IReadOnlySet<string>> ReadAsync(NpgsqlDataReader reader, CancellationToken cancellation)
@@ -79,7 +84,7 @@ public sealed class ErasedQuestion
         var erased = new HashSet<string>();
         while (await reader.ReadAsync(cancellation))
         {
-            erased.Add(_byHash[Convert.ToHexString(reader.GetFieldValue<byte[]>(0))]);
+            erased.Add(_ids[reader.GetInt32(0) - 1]);
         }
 
         return erased;
