@@ -12,7 +12,11 @@ internal static class ApiKeyExtensions
         builder.Services.AddOptions<ApiKeyOptions>()
             .BindConfiguration(ApiKeyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddHosted<ApiKeys>();
-        builder.Services.AddAuthentication(ApiKeyHandler.SchemeName)
+
+        // AddAuthentication would also load a ring of encryption keys, which only cookies need.
+        builder.Services.AddWebEncoders()
+            .AddAuthenticationCore(options => options.DefaultScheme = ApiKeyHandler.SchemeName);
+        new AuthenticationBuilder(builder.Services)
             .AddScheme<AuthenticationSchemeOptions, ApiKeyHandler>(ApiKeyHandler.SchemeName, null);
         builder.Services.AddAuthorizationBuilder()
             .SetFallbackPolicy(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build());
