@@ -54,7 +54,16 @@ internal sealed class SystemClient : IDisposable
             new HttpRequestMessage(HttpMethod.Get, Address(service, path)), cancellation);
         return answer.StatusCode == HttpStatusCode.NotFound
             ? null
-            : await ReadAsync(answer, cancellation);
+            : await ReadAsync<JsonNode>(answer, cancellation);
+    }
+
+    /// <summary>Reads an answer that must be there.</summary>
+    /// <exception cref="SetupException">The service refuses or does not answer.</exception>
+    public async Task<T> GetAsync<T>(string service, string path, CancellationToken cancellation)
+    {
+        var address = Address(service, path);
+        using var answer = await SendAsync(new HttpRequestMessage(HttpMethod.Get, address), cancellation);
+        return await ReadAsync<T>(answer, cancellation) ?? throw new SetupException($"{address} answers with nothing.");
     }
 
     /// <exception cref="SetupException">The service refuses or does not answer.</exception>
@@ -142,7 +151,7 @@ internal sealed class SystemClient : IDisposable
             Content = body is null ? null : JsonContent.Create(body),
         };
         using var answer = await SendAsync(request, cancellation);
-        return await ReadAsync(answer, cancellation);
+        return await ReadAsync<JsonNode>(answer, cancellation);
     }
 
     private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
@@ -159,7 +168,7 @@ internal sealed class SystemClient : IDisposable
         }
     }
 
-    private static async Task<JsonNode?> ReadAsync(HttpResponseMessage answer, CancellationToken cancellation)
+    private static async Task<T?> ReadAsync<T>(HttpResponseMessage answer, CancellationToken cancellation)
     {
         if (!answer.IsSuccessStatusCode)
         {
@@ -168,6 +177,6 @@ internal sealed class SystemClient : IDisposable
             throw new SetupException($"{answer.RequestMessage?.RequestUri} says {(int)answer.StatusCode}: {start}");
         }
 
-        return await answer.Content.ReadFromJsonAsync<JsonNode>(cancellation);
+        return await answer.Content.ReadFromJsonAsync<T>(cancellation);
     }
 }

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
@@ -13,11 +12,10 @@ namespace Ecom.Cli.Verify;
 /// <summary>Follows ingestion's log: the first call reads all of it, later ones what has come since.</summary>
 /// <param name="client">The system.</param>
 /// <param name="truth">Called with every message.</param>
-internal sealed class RawLog(SystemClient client, ShopTruth truth) : IDisposable
+internal sealed class RawLog(SystemClient client, ShopTruth truth)
 {
     private const int EventsAtOnce = 2_000;
     private const int EventsBetweenReports = 50_000;
-    private readonly HttpClient _http = client.Connect();
     private string? _cursor;
 
     /// <summary>Events that were read so far.</summary>
@@ -30,7 +28,8 @@ internal sealed class RawLog(SystemClient client, ShopTruth truth) : IDisposable
         for (var isThrough = false; !isThrough;)
         {
             var after = _cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(_cursor)}";
-            var page = await ReadAsync($"/v1/log?limit={EventsAtOnce}&customEvents=true{after}", cancellation);
+            var page = await client.GetAsync<Page>(
+                "ingestion", $"/v1/log?limit={EventsAtOnce}&customEvents=true{after}", cancellation);
             foreach (var message in page.Messages)
             {
                 Events += Take(message);
@@ -42,23 +41,6 @@ internal sealed class RawLog(SystemClient client, ShopTruth truth) : IDisposable
                 reported = Events;
                 report($"reading the raw log: {Events:N0} events");
             }
-        }
-    }
-
-    public void Dispose() => _http.Dispose();
-
-    private async Task<Page> ReadAsync(string path, CancellationToken cancellation)
-    {
-        var address = client.Address("ingestion", path);
-        try
-        {
-            return await _http.GetFromJsonAsync<Page>(address, cancellation)
-                ?? throw new SetupException($"{address} answers with nothing.");
-        }
-        catch (HttpRequestException failure)
-        {
-            throw new SetupException(
-                $"{address} does not answer ({failure.Message}). See ./ecom status and ./ecom logs.", failure);
         }
     }
 

@@ -27,7 +27,7 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
     {
         using var client = new SystemClient(instance);
         var truth = new ShopTruth();
-        using var log = new RawLog(client, truth);
+        var log = new RawLog(client, truth);
         await log.FollowAsync(report, cancellation);
         var asked = Selection.Of(truth, sample);
         report($"asking for {asked.Customers.Count:N0} customers, {asked.Products.Count:N0} products, "

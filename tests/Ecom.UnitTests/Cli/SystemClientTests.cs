@@ -1,5 +1,6 @@
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Verify;
 
 namespace Ecom.UnitTests.Cli;
 
@@ -16,6 +17,18 @@ public sealed class SystemClientTests
 
         Assert.Equal("als", (string?)answer!["runId"]);
         Assert.Single(system.Runs);
+    }
+
+    [Fact]
+    public async Task Reading_the_log_gets_past_the_rate_limit()
+    {
+        await using var system = new ScriptedSystem { Refusals = new([429, 503]) };
+        using var client = new SystemClient(await system.StartAsync());
+
+        var error = await Assert.ThrowsAsync<SetupException>(
+            () => new RawLog(client, new ShopTruth()).FollowAsync(_ => { }, default));
+
+        Assert.Contains("says 503", error.Message);
     }
 
     [Theory]
