@@ -53,6 +53,9 @@ internal sealed class Backlog(SystemClient client)
         (health["checks"]?.AsArray() ?? []).Sum(check => check?["name"]?.GetValue<string>() switch
         {
             "outbox" => check["data"]?["rows"]?.GetValue<long>() ?? 0,
+
+            // The broker is away, and may come back with any number.
+            "queues" when (string?)check["status"] == "Unhealthy" && check["data"] is JsonObject { Count: 0 } => 1,
             "queues" => (check["data"]?.AsObject() ?? []).Sum(queue => queue.Value?["messages"]?.GetValue<long>() ?? 0),
             _ => 0,
         });

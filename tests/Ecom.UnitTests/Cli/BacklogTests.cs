@@ -22,6 +22,17 @@ public sealed class BacklogTests
     }
 
     [Fact]
+    public void Queues_that_cannot_be_read_are_not_taken_for_empty()
+    {
+        var health = JsonNode.Parse("""
+            { "status": "ready", "checks": [
+              { "name": "queues", "status": "Unhealthy", "description": "RabbitMQ cannot be reached.", "data": {} } ] }
+            """)!;
+
+        Assert.Equal(1, Backlog.WaitingIn(health));
+    }
+
+    [Fact]
     public async Task A_service_that_is_too_busy_to_answer_is_waited_for()
     {
         await using var system = new ScriptedSystem { Silent = "/health/ready" };
