@@ -93,7 +93,7 @@ internal sealed class SystemClient : IDisposable
 
     /// <summary>Whether a service says that it is ready.</summary>
     public async Task<bool> IsReadyAsync(string service, CancellationToken cancellation) =>
-        await TryGetAsync(service, "/health/ready", cancellation) is not null;
+        await TryGetAsync(service, "/health/ready?brief=true", cancellation) is not null;
 
     /// <summary>A GET that may fail.</summary>
     /// <returns>Null when there is no answer within 20 seconds, or one that is no success.</returns>

@@ -8,7 +8,7 @@ namespace Ecom.Cli.Services;
 /// <summary>Starts, watches and stops the services of an instance.</summary>
 internal sealed class ServiceProcesses(InstanceDirectory instance)
 {
-    private const string ReadyPath = "/health/ready";
+    private const string ReadyPath = "/health/ready?brief=true";
 
     // To look through all processes takes longer than to ask the service.
     private const int PollsForEachLook = 5;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.ServiceDefaults.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.AspNetCore.Http;
@@ -30,23 +31,26 @@ internal static class HealthEndpoints
 
     /// <summary>
     /// <c>/health/live</c>: the process answers. <c>/health/ready</c>: what it needs is there; shows every check,
-    /// but only checks tagged "ready" (and MassTransit's own where the broker is needed) decide the status.
+    /// but only checks tagged "ready" decide the status. With <c>brief=true</c> it runs only those: counting the
+    /// queues of a service that has a backlog takes longer than a load balancer waits.
     /// </summary>
     public static void MapHealth(this WebApplication app)
     {
         app.MapHealthChecks("/health/live", new HealthCheckOptions { Predicate = _ => false }).AllowAnonymous();
-        app.MapHealthChecks("/health/ready", new HealthCheckOptions
-        {
-            Predicate = IsShown,
-            ResponseWriter = WriteAsync,
-        }).AllowAnonymous();
+        app.Map("/health/ready", AnswerReadyAsync).AllowAnonymous().IgnoreUnknownParameters();
     }
 
     private static bool IsShown(HealthCheckRegistration check) =>
         check.Tags.Contains("ready") || check.Tags.Contains("watch");
 
-    private static Task WriteAsync(HttpContext context, HealthReport report)
+    private static bool Decides(IEnumerable<string> tags) => tags.Contains("ready") && !tags.Contains("masstransit");
+
+    private static async Task AnswerReadyAsync(HttpContext context)
     {
+        var isBrief = context.Request.Query["brief"] == "true";
+        var report = await context.RequestServices.GetRequiredService<HealthCheckService>()
+            .CheckHealthAsync(check => isBrief ? Decides(check.Tags) : IsShown(check), context.RequestAborted);
+        context.Response.Headers.CacheControl = "no-store, no-cache";
         var blocking = report.Entries.Where(IsBlocking).ToArray();
         context.Response.StatusCode = blocking.Length == 0
             ? StatusCodes.Status200OK
@@ -62,11 +66,9 @@ internal static class HealthEndpoints
                 data = entry.Value.Data,
             }),
         };
-        return context.Response.WriteAsJsonAsync(body, _json, "application/json", context.RequestAborted);
+        await context.Response.WriteAsJsonAsync(body, _json, "application/json", context.RequestAborted);
     }
 
     private static bool IsBlocking(KeyValuePair<string, HealthReportEntry> entry) =>
-        entry.Value.Status == HealthStatus.Unhealthy
-        && entry.Value.Tags.Contains("ready")
-        && !entry.Value.Tags.Contains("masstransit");
+        entry.Value.Status == HealthStatus.Unhealthy && Decides(entry.Value.Tags);
 }

@@ -19,7 +19,7 @@ public static class OnlineStateExtensions
     {
         builder.Services.AddSingleton<Generations>();
         builder.Services.AddSingleton<RebuildPace>();
-        builder.Services.AddHealthChecks().AddCheck<RebuildCheck>("rebuild", tags: ["watch"]);
+        builder.Services.AddHealthChecks().AddCheck<RebuildCheck>("rebuild", tags: ["ready"]);
         builder.Services.AddHostedService<CountedEventsWatch>();
         builder.Services.AddSingleton(
             services => ActivatorUtilities.CreateInstance<GenerationWatch>(services, definitions(services)));

@@ -23,6 +23,9 @@ public sealed class NoBrokerTests(Backends backends) : IClassFixture<Backends>
         {
             Assert.Equal(HttpStatusCode.OK, ready.StatusCode);
             Assert.Contains("RabbitMQ cannot be reached", await ready.Content.ReadAsStringAsync());
+            var probe = await service.GetAsync("/health/ready?brief=true");
+            var asked = probe.GetProperty("checks").EnumerateArray().Select(check => check.GetProperty("name"));
+            Assert.Equal("postgres", Assert.Single(asked).GetString());
         }
 
         await broker.StartAsync();
