@@ -26,11 +26,8 @@ public sealed record Generation
     /// <summary>What a rebuild has to put in; null while it does not know.</summary>
     public long? Expected { get; init; }
 
-    /// <summary>What a rebuild will still take at its pace so far; null if none runs, or it cannot tell.</summary>
-    public double? SecondsLeft =>
-        State == "building" && Done > 0 && Expected >= Done && AgeSeconds > RebuildJob.Delay.TotalSeconds
-            ? Math.Ceiling((AgeSeconds - RebuildJob.Delay.TotalSeconds) * (Expected.Value - Done) / Done)
-            : null;
+    /// <summary>What a rebuild will still take at its recent pace; null if none runs, or it cannot tell.</summary>
+    public double? SecondsLeft { get; init; }
 
     /// <summary>Entities that were compared with the generation before, if the rebuild was asked to.</summary>
     public int? Compared { get; init; }

@@ -17,6 +17,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     private static readonly TimeSpan _oldAfter = TimeSpan.FromSeconds(3);
 
     private readonly Lock _replacing = new();
+    private readonly RebuildEstimate _estimate = new();
     private volatile View? _view;
 
     /// <summary>Numbers of the generations that are written, the active one, which is read, first.</summary>
@@ -69,7 +70,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             limit 20
             """;
 
-        return await database.QueryAsync<Generation>(Sql, null, cancellation);
+        return [.. (await database.QueryAsync<Generation>(Sql, null, cancellation)).Select(_estimate.Add)];
     }
 
     /// <summary>Makes the first generation, active at once; nothing if there is one.</summary>

@@ -66,15 +66,23 @@ public sealed class RebuildTests
     }
 
     [Theory]
-    [InlineData(0, null, 2, "0 records, time left unknown")]
-    [InlineData(0, 4_000L, 5, "0 of 4,000 records, time left unknown")]
-    [InlineData(1_000, 4_000L, 14, "1,000 of 4,000 records, about 30 s left")]
-    [InlineData(1_000, 4_000L, 104, "1,000 of 4,000 records, about 5 min left")]
-    [InlineData(4_100, 4_000L, 14, "4,100 records, time left unknown")]
-    public void The_time_left_follows_from_the_pace_since_filling_began(
-        long done, long? expected, double age, string said)
+    [InlineData(null, "0 records, time left unknown", 0)]
+    [InlineData(4_000L, "1,000 of 4,000 records, time left unknown", 0, 0, 1_000)]
+    [InlineData(4_000L, "1,000 of 4,000 records, about 60 s left", 500, 1_000)]
+    [InlineData(4_000L, "1,000 of 4,000 records, about 5 min left", 900, 1_000)]
+    [InlineData(4_000L, "2,000 of 4,000 records, about 40 s left", 998, 999, 1_000, 1_500, 2_000)]
+    [InlineData(4_000L, "1,000 of 4,000 records, time left unknown", 500, 1_000, 1_000, 1_000)]
+    [InlineData(4_000L, "4,100 records, time left unknown", 3_000, 4_100)]
+    public void The_time_left_follows_from_the_recent_pace_however_old_the_rebuild_is(
+        long? expected, string said, params int[] doneEveryTenSeconds)
     {
-        var result = RebuildCheck.ResultOf(_building with { Done = done, Expected = expected, AgeSeconds = age });
+        var estimate = new RebuildEstimate();
+        var readings = doneEveryTenSeconds
+            .Select((done, at) => _building with { Done = done, Expected = expected, AgeSeconds = 86_400 + (10 * at) })
+            .Select(estimate.Add)
+            .ToArray();
+
+        var result = RebuildCheck.ResultOf(readings[^1]);
 
         Assert.Equal(HealthStatus.Degraded, result.Status);
         Assert.Equal($"Building generation 2: {said}.", result.Description);
