@@ -27,7 +27,6 @@ internal static class Composition
         builder.AddServiceDefaults("profiling");
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddRedis();
-        builder.AddMessaging(typeof(Composition).Assembly);
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.AddServiceClient(NextProducts.Service);
         builder.Services.AddOptions<ProfilingOptions>()
@@ -45,7 +44,10 @@ internal static class Composition
             },
             services => services.GetRequiredService<IOptions<ProfilingOptions>>().Value.Webhooks);
         AddStores(builder);
-        AddModelsAndJobs(builder);
+        AddModels(builder);
+        builder.AddMessaging(typeof(Composition).Assembly);
+        builder.Services.AddHostedService<ProfileJob>();
+        builder.Services.AddHostedService<RuleJob>();
     }
 
     public static void MapProfiling(this WebApplication app)
@@ -87,7 +89,7 @@ internal static class Composition
         builder.Services.AddSingleton<ScoredCustomers>();
     }
 
-    private static void AddModelsAndJobs(WebApplicationBuilder builder)
+    private static void AddModels(WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<CustomerScores>();
         builder.Services.AddSingleton<ScoringPass>();
@@ -96,7 +98,5 @@ internal static class Composition
         builder.Services.AddSingleton<RuleMiner>();
         builder.Services.AddHosted<CurrentSegments>();
         builder.Services.AddHosted<CurrentRules>();
-        builder.Services.AddHostedService<ProfileJob>();
-        builder.Services.AddHostedService<RuleJob>();
     }
 }

@@ -28,7 +28,6 @@ internal static class Composition
         builder.AddServiceDefaults("recommendation");
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddRedis();
-        builder.AddMessaging(typeof(Composition).Assembly);
         builder.AddServiceClient<ArtefactCache>("Training");
 
         // An answer never blocks a thread: it may run where its request was read, without a change of threads.
@@ -37,6 +36,8 @@ internal static class Composition
             .BindConfiguration(RecommendationOptions.Section).ValidateDataAnnotations().ValidateOnStart();
 
         AddAnswering(builder);
+        AddFollowers(builder);
+        builder.AddMessaging(typeof(Composition).Assembly);
         AddMeasuringAndJobs(builder);
     }
 
@@ -76,20 +77,25 @@ internal static class Composition
         builder.Services.AddSingleton<Recommendations>();
         builder.Services.AddSingleton<ChangeStore>();
         builder.Services.AddSingleton<PlacementStore>();
-        builder.Services.AddHosted<CurrentSettings>();
+        builder.Services.AddSingleton<AlikeLists>();
+    }
+
+    // They start in this order: rules look for their products in the catalogue, by popularity.
+    private static void AddFollowers(WebApplicationBuilder builder)
+    {
         builder.Services.AddHosted<Catalogue>();
         builder.Services.AddHosted<CurrentModel>();
         builder.Services.AddHosted<CurrentRatings>();
         builder.Services.AddHosted<PopularLists>();
         builder.Services.AddHostedService<PopularProducts>();
         builder.Services.AddHosted<TogetherLists>();
-        builder.Services.AddSingleton<AlikeLists>();
-        builder.Services.AddHosted<Reactions>();
-        builder.Services.AddHosted<ServedAnswers>();
+        builder.Services.AddHosted<CurrentSettings>();
     }
 
     private static void AddMeasuringAndJobs(WebApplicationBuilder builder)
     {
+        builder.Services.AddHosted<Reactions>();
+        builder.Services.AddHosted<ServedAnswers>();
         builder.Services.AddSingleton<OutcomeStore>();
         builder.Services.AddSingleton<ExperimentStore>();
         builder.Services.AddSingleton<ExposureStore>();

@@ -12,6 +12,27 @@ namespace Ecom.ServiceDefaults.Jobs;
 /// <param name="logger">Where a failed read is logged.</param>
 public abstract partial class Follower(string what, TimeSpan interval, ILogger logger) : BackgroundService
 {
+    private static readonly TimeSpan _longestFirstRead = TimeSpan.FromSeconds(10);
+
+    private readonly TaskCompletionSource _tried = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>
+    /// Holds the service's start until the first read, so that no answer is made from empty state. If that read fails
+    /// or takes more than ten seconds, the service starts without it.
+    /// </summary>
+    public override async Task StartAsync(CancellationToken cancellationToken)
+    {
+        await base.StartAsync(cancellationToken);
+        try
+        {
+            await _tried.Task.WaitAsync(_longestFirstRead, cancellationToken);
+        }
+        catch (TimeoutException)
+        {
+            LogLate(what);
+        }
+    }
+
     /// <summary>Reads what is new and takes it over. What it throws is logged once; it is called again.</summary>
     protected abstract Task FollowAsync(CancellationToken cancellation);
 
@@ -38,12 +59,17 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
                     LogStale(what, error.Message);
                 }
             }
+
+            _tried.TrySetResult();
         }
         while (await ticks.WaitAsync(stoppingToken));
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cannot read {What}, keeping the last known state: {Reason}")]
     private partial void LogStale(string what, string reason);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Still reading {What}: the service starts without waiting")]
+    private partial void LogLate(string what);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Can read {What} again")]
     private partial void LogFresh(string what);

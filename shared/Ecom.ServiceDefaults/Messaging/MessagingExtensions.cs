@@ -20,7 +20,10 @@ public static class MessagingExtensions
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="consumers">Assembly with the consumers.</param>
-    /// <remarks>The service answers HTTP, and is ready, without the broker too.</remarks>
+    /// <remarks>
+    /// The service answers HTTP, and is ready, without the broker too. Add whatever its start waits for before this:
+    /// once the bus runs, each step queues behind the messages that piled up while the service was down.
+    /// </remarks>
     public static WebApplicationBuilder AddMessaging(this WebApplicationBuilder builder, Assembly consumers)
     {
         var types = consumers.GetTypes()
@@ -38,6 +41,10 @@ public static class MessagingExtensions
         builder.Services.AddSingleton<BrokerWait>();
         builder.Services.AddSingleton<HeldMessages>();
         builder.Services.AddSingleton<Unbundling>();
+
+        // These start before the bus.
+        builder.Services.AddHostedService<Parking>();
+        builder.Services.AddHosted<OutboxWatch>();
         builder.Services.AddMassTransit(bus => AddConsumers(bus, types));
         if (types.Length > 0)
         {
@@ -52,10 +59,8 @@ public static class MessagingExtensions
         builder.Services.AddSingleton<ParkedMessages>();
         builder.Services.AddSingleton<ParkedCounts>();
         builder.Services.AddSingleton<Replay>();
-        builder.Services.AddHostedService<Parking>();
         builder.Services.AddHostedService<OutboxRelay>();
         builder.Services.AddHostedService<ConsumerWatch>();
-        builder.Services.AddHosted<OutboxWatch>();
         if (InboxSwitch.IsOff)
         {
             builder.Services.AddHostedService<InboxSwitch>();
