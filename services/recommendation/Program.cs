@@ -1,4 +1,5 @@
 using Ecom.Recommendation;
+using Ecom.Recommendation.Placements;
 using Ecom.ServiceDefaults.Http;
 
 var builder = WebApplication.CreateBuilder(args);
@@ -6,5 +7,5 @@ builder.AddRecommendation();
 
 var app = builder.Build();
 app.MapRecommendation();
-app.WarmUpAtStart("/v1/recommendations?preview=true");
+app.WarmUpAtStart("/v1/recommendations?preview=true", Rehearsal.RunAsync);
 await app.RunAsync();

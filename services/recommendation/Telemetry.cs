@@ -20,7 +20,7 @@ internal static class Telemetry
         "ecom.recommendation.refresh.duration", "s", "Time to make one generation of lists.");
 
     public static readonly Counter<long> ServedDropped = _meter.CreateCounter<long>(
-        "ecom.recommendation.served.dropped", "{answer}", "Answers not announced because the database was down.");
+        "ecom.recommendation.served.dropped", "{answer}", "Answers not announced because the database failed.");
 
     public static readonly Counter<long> Outcomes = _meter.CreateCounter<long>(
         "ecom.recommendation.outcomes", "{outcome}", "Clicks, carts and order lines credited to answers.");

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Jobs;
+using Npgsql;
 
 namespace Ecom.Recommendation.Placements;
 
@@ -21,12 +22,15 @@ internal sealed partial class ServedAnswers(AnswerStore store, ILogger<ServedAns
         new BoundedChannelOptions(10_000) { FullMode = BoundedChannelFullMode.DropOldest },
         _ => Telemetry.ServedDropped.Add(1));
 
+    private readonly Outage _outage = new();
+    private Batch? _unannounced;
+
     public void Add(ServedAnswer answer) => _waiting.Writer.TryWrite(answer);
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);
-        await AnnounceAsync(cancellationToken);
+        await AnnounceAsync(fewest: 1, cancellationToken);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -36,34 +40,64 @@ internal sealed partial class ServedAnswers(AnswerStore store, ILogger<ServedAns
         {
             try
             {
-                await AnnounceAsync(stoppingToken);
+                await AnnounceAsync(fewest: AnswersInTransaction, stoppingToken);
             }
             catch (Exception error) when (!stoppingToken.IsCancellationRequested)
             {
-                LogFailed(error.Message);
+                if (_outage.IsNews(error))
+                {
+                    LogFailed(error.Message);
+                }
             }
         }
     }
 
-    private async Task AnnounceAsync(CancellationToken cancellation)
+    // One batch, and more while at least that many answers wait.
+    private async Task AnnounceAsync(int fewest, CancellationToken cancellation)
     {
-        var batch = new List<ServedAnswer>();
-        while (_waiting.Reader.TryRead(out var answer))
+        while ((_unannounced ??= TakeBatch()) is var (id, answers))
         {
-            batch.Add(answer);
-            if (batch.Count == AnswersInTransaction)
+            try
             {
-                await store.AnnounceAsync(batch, cancellation);
-                batch = [];
+                await store.AnnounceAsync(id, answers, cancellation);
+                _outage.TryEnd();
             }
-        }
+            catch (Exception error) when (!IsTemporary(error))
+            {
+                // It would fail again, and hold up all later ones.
+                Telemetry.ServedDropped.Add(answers.Count);
+                LogDropped(answers.Count, error.Message);
+            }
 
-        if (batch.Count > 0)
-        {
-            await store.AnnounceAsync(batch, cancellation);
+            _unannounced = null;
+            if (_waiting.Reader.Count < fewest)
+            {
+                return;
+            }
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Answers could not be announced: {Reason}")]
+    private static bool IsTemporary(Exception error) => error
+        is OperationCanceledException
+        or NpgsqlException { IsTransient: true }
+        or PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction };
+
+    private Batch? TakeBatch()
+    {
+        var answers = new List<ServedAnswer>();
+        while (answers.Count < AnswersInTransaction && _waiting.Reader.TryRead(out var answer))
+        {
+            answers.Add(answer);
+        }
+
+        return answers.Count == 0 ? null : new Batch(Guid.CreateVersion7(), answers);
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Answers cannot be announced yet, trying again: {Reason}")]
     private partial void LogFailed(string reason);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "{Count} answers are neither announced nor counted: {Reason}")]
+    private partial void LogDropped(int count, string reason);
+
+    private sealed record Batch(Guid Id, List<ServedAnswer> Answers);
 }

@@ -25,11 +25,40 @@ internal sealed class AnswerStore(
     private readonly HashSet<(Slice Slice, string Product)> _noted = [];
     private DateOnly _notedDay;
 
-    /// <summary>Only one call at a time.</summary>
-    public async Task AnnounceAsync(IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)
+    /// <summary>Only one call at a time. A batch counts once, however often it is tried.</summary>
+    public async Task AnnounceAsync(Guid batch, IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        var shown = await WriteAsync(connection, batch, answers, cancellation);
+        await transaction.CommitAsync(cancellation);
+        _noted.UnionWith(shown);
+    }
+
+    /// <summary>Does the same and rolls it back.</summary>
+    public async Task RehearseAsync(IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await WriteAsync(connection, Guid.CreateVersion7(), answers, cancellation);
+        await transaction.RollbackAsync(cancellation);
+    }
+
+    /// <summary>The answers in messages of as many as the contract allows.</summary>
+    internal static IEnumerable<RecommendationsServed> MessagesOf(IEnumerable<ServedAnswer> answers) => answers
+        .Select(answer => answer.Message)
+        .Chunk(AnswersInMessage)
+        .Select(some => new RecommendationsServed { Answers = some });
+
+    // Returns the products that were shown for the first time today.
+    private async Task<(Slice Slice, string Product)[]> WriteAsync(
+        NpgsqlConnection connection, Guid batch, IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)
+    {
+        if (!await new InboxEntry("served answers", batch).TryRecordAsync(connection, cancellation))
+        {
+            return [];
+        }
+
         await ErasureLock.ShareAsync(connection, cancellation);
         OutboxMessage[] messages =
         [
@@ -41,15 +70,8 @@ internal sealed class AnswerStore(
         await NoteShownAsync(connection, shown, cancellation);
         await exposures.AddAsync(connection, answers, cancellation);
         await samples.AddAsync(connection, answers, cancellation);
-        await transaction.CommitAsync(cancellation);
-        _noted.UnionWith(shown.Select(one => (one.Slice, one.Product)));
+        return shown;
     }
-
-    /// <summary>The answers in messages of as many as the contract allows.</summary>
-    internal static IEnumerable<RecommendationsServed> MessagesOf(IEnumerable<ServedAnswer> answers) => answers
-        .Select(answer => answer.Message)
-        .Chunk(AnswersInMessage)
-        .Select(some => new RecommendationsServed { Answers = some });
 
     private async Task CountAsync(
         NpgsqlConnection connection, IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)

@@ -118,7 +118,7 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
                 ServedAt = id.ServedAt,
             },
         }).ToArray();
-        await shop.Service.Services.GetRequiredService<AnswerStore>().AnnounceAsync(answers, CancellationToken.None);
+        await shop.Service.Services.GetRequiredService<AnswerStore>().AnnounceAsync(Guid.NewGuid(), answers, default);
         var clicks = answers.Where((_, index) => explores && index % 8 == 7).Select(answer => RecommendationHost.Act(
             InteractionKind.RecommendationClicked, "v", "t", answer.Message.RecommendationId, _now)).ToArray();
         if (clicks.Length == 0)

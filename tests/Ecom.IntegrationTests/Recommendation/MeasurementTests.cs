@@ -85,7 +85,11 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
                 ServedAt = at,
             },
         }).ToArray();
-        await store.AnnounceAsync(served, CancellationToken.None);
+
+        // Twice, as after a commit whose confirmation was lost.
+        var batch = Guid.NewGuid();
+        await store.AnnounceAsync(batch, served, CancellationToken.None);
+        await store.AnnounceAsync(batch, served, CancellationToken.None);
         await shop.PublishAsync(new InteractionsRecorded
         {
             Interactions = [.. served.Take(clicked).Select(answer => RecommendationHost.Act(

@@ -159,6 +159,7 @@ public sealed class RecommendationPlanTests(Backends backends)
             ],
             default));
         await AssertCheapAsync<AnswerStore>(store => store.AnnounceAsync(
+            Guid.NewGuid(),
             [
                 new ServedAnswer
                 {

@@ -1,0 +1,85 @@
+using System.Net.Http.Json;
+using Dapper;
+using Ecom.Recommendation.Placements;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Xunit;
+using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
+
+namespace Ecom.IntegrationTests.Recommendation;
+
+/// <summary>Nobody notices that the service or its database started again.</summary>
+public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
+{
+    [Fact]
+    public async Task The_first_answer_knows_the_catalogue_and_the_model_even_if_they_are_slow_to_read()
+    {
+        await using var host = await StartAsync(backends);
+        await host.SendCatalogueAsync(Product("tea"), Product("cup"), Product("pot"));
+        await host.PromoteAsync(["tea", "cup"], ["tea", "cup"], ["pot"]);
+        await using var connection = await host.ConnectAsync();
+        await connection.ExecuteAsync("begin; lock products; lock generations");
+
+        var first = AskNewReplicaAsync(host, "placement=product&productId=tea");
+        await Task.WhenAny(first, Task.Delay(TimeSpan.FromSeconds(4)));
+        await connection.ExecuteAsync("commit");
+
+        var answer = await first;
+        Assert.Equal((1, "cup"), (answer.Model?.Version, answer.Products[0]));
+    }
+
+    [Fact]
+    public async Task Answers_are_counted_once_the_database_is_back()
+    {
+        // Of those who wait for the table, only the one who announces has written to the outbox.
+        const string Disconnect = """
+            select count(pg_terminate_backend(pid, 5000)) > 0
+            from pg_locks waiting
+            join pg_locks held using (pid, database)
+            where not waiting.granted and held.relation = 'outbox'::regclass
+              and database = (select oid from pg_database where datname = current_database())
+            """;
+        await using var host = await StartAsync(backends);
+        await using var connection = await host.ConnectAsync();
+        await connection.ExecuteAsync("begin; lock answer_hours in share mode");
+        await host.AskAsync("placement=home");
+
+        await Eventually.BeTrueAsync(() => connection.ExecuteScalarAsync<bool>(Disconnect));
+        await connection.ExecuteAsync("commit");
+        await host.AskAsync("placement=trending");
+
+        var counted = await Eventually.ReadAsync(
+            () => connection.QueryAsync<string>("select placement || ' ' || answers from answer_hours order by 1"),
+            rows => rows.Contains("trending 1"));
+        Assert.Equal(["home 1", "trending 1"], counted);
+    }
+
+    [Fact]
+    public async Task Nothing_stays_of_the_rehearsal()
+    {
+        const string Kept = """
+            select (select count(*) from answer_hours) + (select count(*) from shown_products)
+                + (select count(*) from answer_samples) + (select count(*) from exposures)
+            """;
+        await using var host = await StartAsync(backends);
+        await using var connection = await host.ConnectAsync();
+        await host.PublishAsync(Product("tea"));
+        await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("tea", 3)));
+        await host.ConsumedAsync();
+
+        // A replica that stops announces what it still has.
+        await using (var replica = await host.StartReplicaAsync())
+        {
+            await Rehearsal.RunAsync(replica.Services, default);
+        }
+
+        Assert.Equal(0, await connection.ExecuteScalarAsync<long>(Kept));
+    }
+
+    private static async Task<Answered> AskNewReplicaAsync(RecommendationHost host, string query)
+    {
+        await using var replica = await host.StartReplicaAsync();
+        using var client = replica.CreateClient("read");
+        return (await client.GetFromJsonAsync<Answered>($"/v1/recommendations?{query}"))!;
+    }
+}
