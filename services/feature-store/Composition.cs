@@ -69,6 +69,7 @@ internal static class Composition
         var pace = services.GetRequiredService<RebuildPace>();
         return new OnlineFeatures(
             services.GetRequiredService<IConnectionMultiplexer>(),
+            services.GetRequiredService<BulkRedis>().GetDatabase,
             services.GetRequiredService<FeatureSet>(),
             "feature-store",
             () =>

@@ -167,6 +167,7 @@ internal static class Composition
         var pace = services.GetRequiredService<RebuildPace>();
         return new OnlineFeatures(
             services.GetRequiredService<IConnectionMultiplexer>(),
+            services.GetRequiredService<BulkRedis>().GetDatabase,
             services.GetRequiredService<FeatureSet>(),
             "fraud",
             () =>

@@ -8,6 +8,7 @@ namespace Ecom.Features.Online;
 /// Feature states in Redis by generation: the active one is read; it and the one that is being built are written.
 /// </summary>
 /// <param name="redis">Redis.</param>
+/// <param name="bulk">Another connection to it, so that reads do not queue behind large writes.</param>
 /// <param name="set">The definitions.</param>
 /// <param name="prefix">Start of every key, for example <c>feature-store</c>; one owner a prefix.</param>
 /// <param name="written">Numbers of the generations that are written, the active one first.</param>
@@ -15,6 +16,7 @@ namespace Ecom.Features.Online;
 /// <param name="clock">Stamps applied ids, and tells what is past.</param>
 public sealed class OnlineFeatures(
     IConnectionMultiplexer redis,
+    Func<IDatabase> bulk,
     FeatureSet set,
     string prefix,
     Func<IReadOnlyList<int>> written,
@@ -34,10 +36,11 @@ public sealed class OnlineFeatures(
 
     /// <summary>One generation, for the job that fills it.</summary>
     public RedisFeatureStore InGeneration(int generation) => _stores.GetOrAdd(
-        generation, number => new RedisFeatureStore(redis.GetDatabase(), set, prefix, number, clock));
+        generation, number => new RedisFeatureStore(redis.GetDatabase(), set, prefix, number, clock, bulk));
 
     /// <summary>The same definitions, and no generation that is read or written.</summary>
-    public OnlineFeatures WithoutWriting() => new(redis, set, prefix, () => [], _ => ValueTask.CompletedTask, clock);
+    public OnlineFeatures WithoutWriting() =>
+        new(redis, bulk, set, prefix, () => [], _ => ValueTask.CompletedTask, clock);
 
     /// <summary>What messages add for an owner that reads only the present.</summary>
     public IReadOnlyList<EntityDelta> FoldForNow(

@@ -19,21 +19,26 @@ namespace Ecom.Features.Online;
 /// their own and rebuild a generation when in doubt. Keys expire when nothing was added for the longest window of
 /// their kind and seven days.
 /// </para>
-/// <para>Thread-safe. Each call is one pipelined round trip (two, for customers with anonymous ids) in one span.</para>
+/// <para>Thread-safe. Each call is one span, and most are one pipelined round trip (two with anonymous ids).</para>
 /// </remarks>
 /// <param name="database">Redis.</param>
 /// <param name="set">The definitions.</param>
 /// <param name="prefix">Start of every key, for example <c>feature-store</c>; one owner a prefix.</param>
 /// <param name="generation">Which generation of state is read and written, from 1.</param>
 /// <param name="clock">Stamps applied ids.</param>
+/// <param name="bulk">Another connection to Redis, so that reads do not queue behind large writes.</param>
 public sealed class RedisFeatureStore(
-    IDatabase database, FeatureSet set, string prefix, int generation, TimeProvider clock)
+    IDatabase database, FeatureSet set, string prefix, int generation, TimeProvider clock, Func<IDatabase>? bulk = null)
 {
     /// <summary>Name of the activity source of every round trip.</summary>
     public const string ActivitySourceName = "Ecom.Features";
 
     /// <summary>How long the id of an applied message is kept: 7 days.</summary>
     public static readonly TimeSpan AppliedKept = TimeSpan.FromDays(7);
+
+    // Deltas that take Redis a few milliseconds, and deltas that it answers well within the client's timeout.
+    private const int MostBesideReads = 64;
+    private const int MostAtOnce = 2_000;
 
     private static readonly TimeSpan _expiryMargin = TimeSpan.FromDays(7);
     private static readonly FieldMerge[] _merges = Enum.GetValues<FieldMerge>();
@@ -58,7 +63,7 @@ public sealed class RedisFeatureStore(
     public int Generation => generation;
 
     /// <summary>The same store on another generation.</summary>
-    public RedisFeatureStore InGeneration(int other) => new(database, set, prefix, other, clock);
+    public RedisFeatureStore InGeneration(int other) => new(database, set, prefix, other, clock, bulk);
 
     /// <summary>The key of an entity's state.</summary>
     public string KeyOf(EntityKey entity) => $"{_prefixes[(int)entity.Kind]}{entity.Id}}}";
@@ -74,7 +79,19 @@ public sealed class RedisFeatureStore(
         ArgumentNullException.ThrowIfNull(deltas);
         cancellation.ThrowIfCancellationRequested();
         using var span = Start("EVALSHA", deltas.Count);
-        return await ApplyTogetherAsync(deltas);
+        var applied = 0;
+        while (deltas.Count > 0)
+        {
+            var again = new List<EntityDelta>();
+            foreach (var some in deltas.Chunk(MostAtOnce))
+            {
+                applied += await ApplyTogetherAsync(some, again);
+            }
+
+            deltas = again;
+        }
+
+        return applied;
     }
 
     /// <summary>Reads the states of entities, in their order; an unknown entity has an empty state.</summary>
@@ -151,51 +168,44 @@ public sealed class RedisFeatureStore(
         return span;
     }
 
-    // All messages of an entity in one script, all entities in one round trip; an entity's messages one by one if any
-    // of them is in already, as after a crash.
-    private async Task<int> ApplyTogetherAsync(IReadOnlyList<EntityDelta> deltas)
+    // All messages of an entity in one script, all entities in one round trip. Returns how many messages were new.
+    // What needs another round trip, as most do after a crash, is added to the list.
+    private async Task<int> ApplyTogetherAsync(EntityDelta[] deltas, List<EntityDelta> again)
     {
-        var batch = database.CreateBatch();
-        var answers = Array.ConvertAll([.. deltas], delta => batch.ScriptEvaluateAsync(
+        var batch = (deltas.Length > MostBesideReads && bulk is not null ? bulk() : database).CreateBatch();
+        var answers = Array.ConvertAll(deltas, delta => batch.ScriptEvaluateAsync(
             _scripts[(int)delta.Entity.Kind].Hash, KeysOf(delta), Arguments(delta)));
         batch.Execute();
         _roundTrips.Add(1);
         await ((Task)Task.WhenAll(answers)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var applied = 0;
+        var loaded = new HashSet<EntityKind>();
         foreach (var (delta, answer) in deltas.Zip(answers))
         {
-            applied += await IsAppliedAsync(delta, answer) ? delta.MessageIds.Count
-                : delta.MessageIds.Count == 1 ? 0
-                : await ApplyApartAsync(delta);
+            var lacksScript = answer.Exception?.InnerException is RedisServerException error
+                && error.Message.StartsWith("NOSCRIPT", StringComparison.Ordinal);
+            if (lacksScript && !loaded.Add(delta.Entity.Kind))
+            {
+                again.Add(delta);
+            }
+            else if ((long)await (lacksScript ? LoadAndApplyAsync(delta) : answer) == 1)
+            {
+                applied += delta.MessageIds.Count;
+            }
+            else if (delta.MessageIds.Count > 1)
+            {
+                // Some of its messages are in already.
+                again.AddRange(delta.Apart());
+            }
         }
 
         return applied;
     }
 
-    private async Task<bool> IsAppliedAsync(EntityDelta delta, Task<RedisResult> answer)
+    private Task<RedisResult> LoadAndApplyAsync(EntityDelta delta)
     {
-        try
-        {
-            return (long)await answer == 1;
-        }
-        catch (RedisServerException error) when (error.Message.StartsWith("NOSCRIPT", StringComparison.Ordinal))
-        {
-            // A server that does not know the script yet.
-            _roundTrips.Add(1);
-            return (long)await database.ScriptEvaluateAsync(
-                _scripts[(int)delta.Entity.Kind].Text, KeysOf(delta), Arguments(delta)) == 1;
-        }
-    }
-
-    private async Task<int> ApplyApartAsync(EntityDelta delta)
-    {
-        var applied = 0;
-        foreach (var message in delta.Apart())
-        {
-            applied += await ApplyTogetherAsync([message]);
-        }
-
-        return applied;
+        _roundTrips.Add(1);
+        return database.ScriptEvaluateAsync(_scripts[(int)delta.Entity.Kind].Text, KeysOf(delta), Arguments(delta));
     }
 
     private RedisKey[] KeysOf(EntityDelta delta) => [KeyOf(delta.Entity), AppliedKeyOf(delta.Entity)];

@@ -19,22 +19,28 @@ public static class RedisExtensions
         var configured = builder.Configuration.GetConnectionString("Redis")
             ?? throw new InvalidOperationException("ConnectionStrings:Redis is not configured.");
 
-        builder.Services.AddSingleton<IConnectionMultiplexer>(services =>
-        {
-            var options = ConfigurationOptions.Parse(configured);
-            options.AbortOnConnectFail = false;
-
-            // By default each attempt waits for half the connection timeout: longer than Redis takes to restart.
-            options.ReconnectRetryPolicy = new ExponentialRetry(500, 5000);
-
-            // The client counts among it that a file is rewritten: see RedisPrimary.
-            options.AllowAdmin = true;
-            options.ClientName = services.GetRequiredService<ServiceIdentity>().Name;
-            return ConnectionMultiplexer.Connect(options);
-        });
+        builder.Services.AddSingleton<IConnectionMultiplexer>(services => ConnectionMultiplexer.Connect(
+            OptionsOf(configured, services.GetRequiredService<ServiceIdentity>().Name)));
+        builder.Services.AddSingleton(services => new BulkRedis(
+            services.GetRequiredService<IConnectionMultiplexer>(),
+            OptionsOf(configured, $"{services.GetRequiredService<ServiceIdentity>().Name}-bulk")));
         builder.Services.AddSingleton<RedisEpoch>();
         builder.Services.AddHealthChecks().AddCheck<RedisCheck>("redis", tags: ["ready"]);
         return builder;
+    }
+
+    private static ConfigurationOptions OptionsOf(string configured, string client)
+    {
+        var options = ConfigurationOptions.Parse(configured);
+        options.AbortOnConnectFail = false;
+
+        // By default each attempt waits for half the connection timeout: longer than Redis takes to restart.
+        options.ReconnectRetryPolicy = new ExponentialRetry(500, 5000);
+
+        // The client counts among it that a file is rewritten: see RedisPrimary.
+        options.AllowAdmin = true;
+        options.ClientName = client;
+        return options;
     }
 
     private sealed class RedisCheck(IConnectionMultiplexer redis) : IHealthCheck

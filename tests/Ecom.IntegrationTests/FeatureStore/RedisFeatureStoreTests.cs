@@ -305,7 +305,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         return new(new Guid(id), events);
     }
 
-    private static ShopEvent Order(int id) => new()
+    internal static ShopEvent Order(int id) => new()
     {
         Kind = ShopEventKind.OrderPlaced,
         Id = new Guid(id, 0, 0, new byte[8]),
@@ -332,7 +332,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         };
     }
 
-    private static FeatureDefinition Definition(
+    internal static FeatureDefinition Definition(
         EntityKind kind, string name, Aggregation aggregation, EventField? of) => new()
         {
             Name = $"{kind.ToString().ToLowerInvariant()}_{name}",
