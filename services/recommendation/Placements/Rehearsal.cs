@@ -4,8 +4,6 @@ using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Settings;
 using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults.Storage;
-using Npgsql;
 
 namespace Ecom.Recommendation.Placements;
 
@@ -19,9 +17,7 @@ internal static class Rehearsal
 
     public static async Task RunAsync(IServiceProvider services, CancellationToken cancellation)
     {
-        // Customers sort after browsers.
-        var visitor = await services.GetRequiredService<NpgsqlDataSource>()
-            .ExecuteScalarAsync<string?>("select max(visitor) from visitor_products", null, cancellation);
+        var visitor = await services.GetRequiredService<VisitorStore>().FindLastAsync(cancellation);
         var settings = services.GetRequiredService<CurrentSettings>().Now;
         var query = new RecommendationQuery
         {

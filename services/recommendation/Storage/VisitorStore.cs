@@ -34,6 +34,10 @@ internal sealed class VisitorStore
     public Task RecordAsync(VisitorNews news, CancellationToken cancellation) =>
         _groups.WriteAsync(news, cancellation);
 
+    /// <summary>The last visitor by name, who is a customer if there is any; null if there is no visitor.</summary>
+    public Task<string?> FindLastAsync(CancellationToken cancellation) =>
+        _database.ExecuteScalarAsync<string?>("select max(visitor) from visitor_products", null, cancellation);
+
     /// <summary>Notes that a visitor does not want to see a product, or takes that back; the newest counts.</summary>
     public async Task HideAsync(
         string visitor, string productId, bool hidden, DateTimeOffset at, CancellationToken cancellation)
