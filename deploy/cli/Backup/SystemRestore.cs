@@ -66,7 +66,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
             ? $"the shop becomes what it was at {backup.TakenAt:u}"
             : $"the shop of {events:N0} events is replaced by what it was at {backup.TakenAt:u}");
         var messages = await database.FillAsync(folder, backup, report, cancellation);
-        report($"{messages:N0} messages are sent again: whoever had them knows them");
+        report($"{messages:N0} messages are sent again; services skip those they already have");
 
         // Up to here nothing of the instance has changed; from here on it takes a moment.
         await database.TakeOverAsync(cancellation);
@@ -104,7 +104,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         await new Backlog(client).DrainAsync(report, cancellation);
         foreach (var service in Rebuild.Comparable)
         {
-            report($"{service} remembers again");
+            report($"{service} has rebuilt its state in Redis");
             while (!IsWhole(await client.GetAsync(service, "/v1/generations", cancellation)))
             {
                 await Task.Delay(_poll, cancellation);
