@@ -104,7 +104,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         await new Backlog(client).DrainAsync(report, cancellation);
         foreach (var service in Rebuild.Comparable)
         {
-            report($"{service} has rebuilt its state in Redis");
+            report($"waiting for {service} to rebuild its state in Redis");
             while (!IsWhole(await client.GetAsync(service, "/v1/generations", cancellation)))
             {
                 await Task.Delay(_poll, cancellation);
