@@ -161,6 +161,7 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
                 Trainer = champion.Trainer,
                 Reason = "drift",
                 RequestedAt = drift.MeasuredAt,
+                Retrain = true,
             };
             await outbox.AddAsync(connection, [new OutboxMessage(request.RunId, request)], cancellation);
         }

@@ -7,9 +7,9 @@ using MassTransit;
 
 namespace Ecom.Training.Consumers;
 
-/// <summary>Turns the wish for a new version into a queued run; the training itself is a job.</summary>
+/// <summary>Turns a request for a new version into a queued run; the training itself is a job.</summary>
 /// <remarks>Idempotent: by inbox, and by the run's id, which the API knows as well.</remarks>
-internal sealed class TrainModelConsumer(RunStore runs) : IConsumer<TrainModel>
+internal sealed class TrainModelConsumer(RunStore runs, Retraining retraining) : IConsumer<TrainModel>
 {
     public async Task Consume(ConsumeContext<TrainModel> context)
     {
@@ -27,6 +27,8 @@ internal sealed class TrainModelConsumer(RunStore runs) : IConsumer<TrainModel>
             Options = trainer.ReadOptions(null).ToJson(),
             TraceParent = Activity.Current?.Id,
         };
-        await runs.QueueOnceAsync(InboxEntry.Of(context), run, context.CancellationToken);
+        await (message.Retrain
+            ? retraining.QueueAfterPauseAsync(InboxEntry.Of(context), run, context.CancellationToken)
+            : runs.QueueOnceAsync(InboxEntry.Of(context), run, context.CancellationToken));
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.Training.Trainers;
 using Microsoft.Extensions.Options;
@@ -28,6 +29,41 @@ internal sealed class Retraining(
             """;
 
         return await database.QueryAsync<ServedModel>(Sql, null, cancellation);
+    }
+
+    /// <summary>
+    /// Queues a run with the champion's recipe, if there is one, to start <see cref="TrainingOptions.RetrainPause"/>
+    /// after the last run for the same reason. If that run still waits, it serves this request too.
+    /// </summary>
+    /// <remarks>Postponed rather than dropped: fraud asks only once for a model that it has suspended.</remarks>
+    public async Task QueueAfterPauseAsync(InboxEntry entry, NewRun run, CancellationToken cancellation)
+    {
+        const string Lock = "select from models where name = @Model for update";
+        const string Earlier = """
+            select count(*) filter (where state = 'queued') > 0, max(started_at)
+            from runs
+            where model = @Model and reason = @Reason
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(Lock, new { run.Model }, cancellation);
+        var (isWaiting, startedAt) = await connection.QuerySingleAsync<(bool, DateTime?)>(
+            Earlier, new { run.Model, run.Reason }, cancellation);
+        if (await entry.TryRecordAsync(connection, cancellation) && !isWaiting)
+        {
+            var champion = await ModelRegistry.FindChampionAsync(connection, run.Model, cancellation);
+            DateTimeOffset? due = startedAt + options.Value.RetrainPause;
+            var again = run with
+            {
+                Trainer = champion?.Trainer ?? run.Trainer,
+                Options = champion?.Options ?? run.Options,
+                NotBefore = due > clock.GetUtcNow() ? due : null,
+            };
+            await runs.QueueAsync(connection, again, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
     }
 
     /// <summary>Queues a run of the champion's recipe, as the other does in a transaction of its own.</summary>

@@ -20,6 +20,9 @@ internal sealed record NewRun
 
     /// <summary>Trace that the run belongs to.</summary>
     public string? TraceParent { get; init; }
+
+    /// <summary>Its earliest start, until which later runs pass it; null for at once.</summary>
+    public DateTimeOffset? NotBefore { get; init; }
 }
 
 /// <summary>How far a run is.</summary>

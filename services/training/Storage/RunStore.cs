@@ -23,8 +23,11 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
             with model as (
                 insert into models (name) values (@Model) on conflict do nothing
             )
-            insert into runs (run_id, trainer, model, reason, requested_by, options, trace_parent, queued_at)
-            values (@RunId, @Trainer, @Model, @Reason, @RequestedBy, @Options::jsonb, @TraceParent, @Now)
+            insert into runs (
+                run_id, trainer, model, reason, requested_by, options, trace_parent, queued_at, not_before, stage)
+            values (
+                @RunId, @Trainer, @Model, @Reason, @RequestedBy, @Options::jsonb, @TraceParent, @Now,
+                @NotBefore, @Stage)
             on conflict (run_id) do nothing
             """;
 
@@ -39,6 +42,8 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
                 run.RequestedBy,
                 run.Options,
                 run.TraceParent,
+                run.NotBefore,
+                Stage = run.NotBefore is { } start ? $"waiting until {start:u} (RetrainPause)" : "waiting",
                 Now = clock.GetUtcNow(),
             },
             cancellation) == 1;
@@ -97,12 +102,12 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
         const string Sql = """
             select model
             from runs
-            where state in ('queued', 'running')
+            where state in ('queued', 'running') and (not_before is null or not_before <= @Now)
             group by model
             order by min(position)
             """;
 
-        return [.. await database.QueryAsync<string>(Sql, null, cancellation)];
+        return [.. await database.QueryAsync<string>(Sql, new { Now = clock.GetUtcNow() }, cancellation)];
     }
 
     /// <summary>
@@ -117,7 +122,7 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
                 stage = 'starting', log = ''
             where run_id = (
                 select run_id from runs
-                where model = @model and state in ('queued', 'running')
+                where model = @model and state in ('queued', 'running') and (not_before is null or not_before <= @Now)
                 order by state desc, position
                 limit 1)
             returning {Columns}

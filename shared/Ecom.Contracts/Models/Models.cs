@@ -16,6 +16,12 @@ public sealed record TrainModel
 
     /// <summary>When it was asked, UTC.</summary>
     public required DateTimeOffset RequestedAt { get; init; }
+
+    /// <summary>
+    /// True asks for the champion's recipe, after the pause between retrainings; a run that already waits for the same
+    /// reason takes its place. Default false: the trainer's default options, at once.
+    /// </summary>
+    public bool Retrain { get; init; }
 }
 
 /// <summary>A version became champion. Deciding services load it. Published by training.</summary>

@@ -152,6 +152,7 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
         Assert.Contains("amount", fallback, StringComparison.Ordinal);
         Assert.Equal(fallback, (await DecideAsync("drift-rules", Suspicious)).Fallback);
         var asked = await fixture.HearAsync<TrainModel>(request => request.RequestedAt >= _now);
+        Assert.True(asked.Retrain);
         Assert.Equal(("fraud-trees", "drift"), (asked.Trainer, asked.Reason));
         Assert.Equal(1, await ScalarAsync(
             $"select count(*) from model_changes where version = 501 and made_by = '{ModelStore.Guard}'"));
