@@ -72,7 +72,11 @@ internal sealed class VectorStore(NpgsqlDataSource database)
 
     private async Task<VectorNames> FindAsync(int number, CancellationToken cancellation)
     {
-        return new VectorNames(await database.QuerySingleAsync<string[]>(
-            "select names from vector_names where number = @number", new { number }, cancellation));
+        var names = await database.QuerySingleAsync<string[]>(
+            "select names from vector_names where number = @number", new { number }, cancellation);
+
+        // Vectors of today's shape are copied as a block by those who read many; others name by name.
+        var shape = PaymentVector.Shape;
+        return new VectorNames(names, names.Take(shape.All.Count).SequenceEqual(shape.All) ? shape : null);
     }
 }
