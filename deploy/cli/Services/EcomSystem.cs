@@ -40,7 +40,8 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             ? Task.CompletedTask
             : SourceStamp.BuildServicesAsync(instance, report, cancellation);
         var addresses = await StartAsync(options, report, cancellation);
-        if (await FindOwnRedisAsync(options.Docker, cancellation) is { } redis && !await redis.TryOpenAsync())
+        if (await FindOwnRedisAsync(options.Docker, cancellation) is { } redis
+            && !await new OrderlyRedis(redis).TryOpenAsync())
         {
             report("redis cannot write: its data is rebuilt");
         }
@@ -113,6 +114,12 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     public async Task DownAsync(bool purge, Action<string> report, CancellationToken cancellation)
     {
         using var alone = await LockAsync(report, cancellation);
+        var redis = await FindOwnRedisAsync(ServerChoice.HadContainers(instance), cancellation);
+        if (redis is not null && !purge)
+        {
+            await RedisCompaction.RunAsync(redis, report, cancellation);
+        }
+
         var names = instance.Processes.All()
             .Select(process => process.Name)
             .Except(PrivateInfrastructure.Processes)
@@ -126,8 +133,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
                 report($"{name} stopped");
             }
         }));
-        if (await FindOwnRedisAsync(ServerChoice.HadContainers(instance), cancellation) is { } redis
-            && !await redis.TryCloseAsync())
+        if (redis is not null && !await new OrderlyRedis(redis).TryCloseAsync())
         {
             report("redis cannot write: its data is rebuilt at the next start");
         }
@@ -223,11 +229,11 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
             .ToDictionary(variable => (string)variable.Key, variable => (string?)variable.Value ?? "");
 
-    // Null while it does not run.
-    private async Task<OrderlyRedis?> FindOwnRedisAsync(bool docker, CancellationToken cancellation) =>
+    // Its configuration; null while it does not run.
+    private async Task<string?> FindOwnRedisAsync(bool docker, CancellationToken cancellation) =>
         instance.Processes.Find(RedisServer.Name) is not null
         || (docker && await _containers.HasAsync(RedisServer.Name, cancellation))
-            ? new OrderlyRedis(new RedisServer(instance, durable: true).Configuration)
+            ? new RedisServer(instance, durable: true).Configuration
             : null;
 
     private static async Task<ProcessStatus> DescribeAsync(

@@ -1,6 +1,7 @@
 using Ecom.Cli.Services;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Storage;
+using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;
 using Xunit;
@@ -59,6 +60,31 @@ public sealed class OrderlyRedisTests(Backends backends) : IClassFixture<Backend
         Assert.NotEqual(first, await EpochAsync(redis));
     }
 
+    [Fact]
+    public async Task Many_commands_are_compacted_before_a_stop_and_few_are_left_alone()
+    {
+        const string Overwrite = "for i = 1, 1000 do redis.call('SET', KEYS[1], string.rep('x', 10000) .. i) end";
+        var redis = await backends.StartOwnRedisAsync();
+        var reported = new List<string>();
+        await using (var writer = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + Patience))
+        {
+            await writer.GetDatabase().ScriptEvaluateAsync(Overwrite, ["key"]);
+            await Eventually.BeTrueAsync(() => Task.FromResult(BytesOnDisk() > 10_000_000));
+        }
+
+        await RedisCompaction.RunAsync(redis.Configuration + Patience, reported.Add, default);
+        await RedisCompaction.RunAsync(redis.Configuration + Patience, reported.Add, default);
+        await redis.StopAsync();
+
+        Assert.StartsWith("redis compacts its file", Assert.Single(reported));
+        Assert.InRange(BytesOnDisk(), 10_000, 20_000);
+        await redis.StartAsync();
+        await using var reader = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + Patience);
+        Assert.EndsWith("x1000", (string?)await reader.GetDatabase().StringGetAsync("key"));
+
+        int BytesOnDisk() => redis.ReadFiles().Sum(file => file.Value.Length);
+    }
+
     // Whoever stops the system must get past it.
     [Fact]
     public async Task A_server_that_cannot_write_or_is_gone_is_reported_and_no_obstacle()
@@ -76,6 +102,9 @@ public sealed class OrderlyRedisTests(Backends backends) : IClassFixture<Backend
         Assert.False(await orderly.TryCloseAsync());
         await redis.KillAsync();
         Assert.False(await orderly.TryCloseAsync());
+        var reported = new List<string>();
+        await RedisCompaction.RunAsync(redis.Configuration, reported.Add, default);
+        Assert.StartsWith("redis did not compact its file", Assert.Single(reported));
     }
 
     // As decisions read it, in the batch of their values, and as the watch does.
