@@ -55,6 +55,27 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
+    public async Task Answers_that_can_never_be_stored_do_not_hold_up_later_ones()
+    {
+        // A sequence is not rolled back, so it tells that the row was tried.
+        const string Refuse = """
+            create sequence tried;
+            alter table answer_hours add check (nextval('tried') > 0 and placement <> 'home')
+            """;
+        await using var host = await StartAsync(backends);
+        await using var connection = await host.ConnectAsync();
+        await connection.ExecuteAsync(Refuse);
+        await host.AskAsync("placement=home");
+        await Eventually.BeTrueAsync(() => connection.ExecuteScalarAsync<bool>("select is_called from tried"));
+
+        await host.AskAsync("placement=trending");
+
+        var counted = await Eventually.ReadAsync(
+            () => connection.QueryAsync<string>("select placement from answer_hours"), rows => rows.Any());
+        Assert.Equal(["trending"], counted);
+    }
+
+    [Fact]
     public async Task Nothing_stays_of_the_rehearsal()
     {
         const string Kept = """

@@ -26,6 +26,17 @@ public sealed class OutageTests : ILogger
     }
 
     [Fact]
+    public async Task A_follower_whose_first_read_hangs_lets_the_service_start_and_says_so()
+    {
+        using var follower = new Flaky(this, []);
+
+        await follower.StartAsync(default).WaitAsync(TimeSpan.FromMinutes(1));
+        await follower.StopAsync(default);
+
+        Assert.Equal(["Still reading the rules: the service starts without waiting"], _lines);
+    }
+
+    [Fact]
     public async Task A_job_whose_database_is_away_says_so_once_and_leaves_a_failed_span()
     {
         var ended = new TaskCompletionSource<Activity>(TaskCreationOptions.RunContinuationsAsynchronously);
