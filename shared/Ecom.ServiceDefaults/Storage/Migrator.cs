@@ -9,11 +9,12 @@ namespace Ecom.ServiceDefaults.Storage;
 
 /// <summary>Brings the service's schema up to date before anything else of the service starts.</summary>
 /// <remarks>Replicas that start together wait for one another on an advisory lock; PostgreSQL may come up to a minute
-/// later.</remarks>
+/// later. There is no time limit: a new index takes as long as the history needs.</remarks>
 internal sealed partial class Migrator(
     Assembly migrations, NpgsqlDataSource database, ServiceIdentity identity, ILogger<Migrator> logger) : IHostedService
 {
     private const int Attempts = 12;
+    private static readonly TimeSpan _noticeAfter = TimeSpan.FromSeconds(20);
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -41,6 +42,8 @@ internal sealed partial class Migrator(
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await using var locking = connection.CreateCommand();
         locking.CommandText = "select pg_advisory_xact_lock(hashtext('migrations ' || current_schema()))";
+        locking.CommandTimeout = 0;
+        using var notice = new Timer(_ => LogSlow(), null, _noticeAfter, Timeout.InfiniteTimeSpan);
         await locking.ExecuteNonQueryAsync(cancellation);
 
         var result = DeployChanges.To
@@ -49,6 +52,7 @@ internal sealed partial class Migrator(
             .WithScriptsEmbeddedInAssembly(migrations, IsMigration)
             .JournalToPostgresqlTable(identity.Schema, "schema_migrations")
             .WithTransactionPerScript()
+            .WithExecutionTimeout(TimeSpan.Zero)
             .WithVariablesDisabled()
             .LogTo(new UpgradeLog(logger))
             .Build()
@@ -65,6 +69,11 @@ internal sealed partial class Migrator(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Waiting for PostgreSQL (attempt {Attempt}): {Reason}")]
     private partial void LogWaiting(int attempt, string reason);
+
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Still migrating the tables, which takes minutes with a long history. Leave the service running")]
+    private partial void LogSlow();
 
     private sealed partial class UpgradeLog(ILogger logger) : IUpgradeLog
     {
