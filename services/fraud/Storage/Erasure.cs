@@ -92,19 +92,26 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
     }
 
     // A case without alerts goes, notes and events and all; one that has others' alerts goes on without this customer.
-    private static Task DeleteCasesAsync(
+    private static async Task DeleteCasesAsync(
         NpgsqlConnection connection, string customerId, string[] keys, CancellationToken cancellation)
     {
-        const string Sql = """
+        // Each key ends with "|", and "}" is the next character.
+        const string Keyed = """
+            select case_id from unnest(@keys) as key
+            cross join lateral (
+                select case_id from cases
+                where dedup_base collate "C" >= key and dedup_base collate "C" < left(key, -1) || '}'
+                offset 0) as found
+            """;
+        const string Delete = """
             delete from cases
-            where (customer_id = @customerId or exists (
-                    select from unnest(@keys) as key where starts_with(dedup_base, key)))
+            where (customer_id = @customerId or case_id = any(@keyed))
                 and not exists (select from alerts where alerts.case_id = cases.case_id);
             update cases set customer_id = null where customer_id = @customerId;
-            update cases set dedup_base = null
-            where exists (select from unnest(@keys) as key where starts_with(dedup_base, key));
+            update cases set dedup_base = null where case_id = any(@keyed);
             """;
 
-        return connection.ExecuteAsync(Sql, new { customerId, keys }, cancellation);
+        var keyed = (await connection.QueryAsync<Guid>(Keyed, new { keys }, cancellation)).ToArray();
+        await connection.ExecuteAsync(Delete, new { customerId, keyed }, cancellation);
     }
 }

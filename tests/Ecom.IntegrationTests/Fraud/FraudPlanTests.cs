@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ecom.Contracts;
+using Ecom.Contracts.Customers;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Alerts;
@@ -10,6 +11,7 @@ using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.ServiceDefaults.Online;
+using Ecom.ServiceDefaults.Storage;
 using Ecom.ServiceDefaults.Webhooks;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -274,6 +276,28 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         var verdict = new CaseCommand { Action = CaseAction.Close, Outcome = Outcome.FalsePositive };
         await AssertCheapAsync<CaseStore>(
             cases => cases.ApplyAsync(IdOf((2 * Many) - 99), verdict, new Expected(null, false), "anna", default));
+    }
+
+    [Fact]
+    public async Task A_customer_is_erased_without_reading_the_others()
+    {
+        await FollowOnceAsync();
+
+        // It holds only the last moments, and an erasure empties it.
+        await RunAsync("truncate recent_changes");
+        await RunAsync("update cases set dedup_base = 'customer:b' || position || '|é' where position < 20");
+        var erased = new CustomerErased
+        {
+            EventId = Guid.NewGuid(),
+            CustomerId = $"c{Many + 1}",
+            AnonymousIds = ["b1"],
+            RequestedAt = _now,
+            PartitionKey = "c",
+        };
+        await AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync(erased, default));
+
+        Assert.Equal(
+            [1], await Database.QueryAsync<long>("select position from cases where dedup_base is null", null, default));
     }
 
     private static void Add(WebApplicationBuilder builder)

@@ -84,6 +84,10 @@ public sealed class ProfilingPlanTests(Backends backends)
     }
 
     [Fact]
+    public Task A_customer_is_erased_without_reading_the_others() =>
+        AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync("c1", ["b1"], default));
+
+    [Fact]
     public async Task Pages_cost_what_they_give()
     {
         await AssertCheapAsync<SegmentStore>(store => store.ReadCustomersAsync("Loyal", "c1", Page, default));
