@@ -72,7 +72,7 @@ internal sealed class DecisionWriter(
         {
             await online.ApplyAsync(CountedPayment.Fold(counted), cancellation);
             // A crash of the server may bring these rows back: they are counted again, which adds nothing.
-            batch.Add($"select set_config('synchronous_commit', 'off', true), {Locks.OnePlan}");
+            batch.Add($"select set_config('synchronous_commit', 'off', true), {Planner.OnePlan}");
             CountedPayment.Note(batch, counted);
         }
 
@@ -112,7 +112,7 @@ internal sealed class DecisionWriter(
         }
 
         // Alerts and cases are not all found by their keys.
-        batch.Add($"select {Locks.UsualPlans}");
+        batch.Add($"select {Planner.UsualPlans}");
         await batch.ExecuteNonQueryAsync(cancellation);
         var alertId = raises
             ? await alerts.RaiseAsync(connection, pending.Payment, pending.Decision!, pending.Ring, cancellation)

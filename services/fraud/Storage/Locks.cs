@@ -15,18 +15,6 @@ namespace Ecom.Fraud.Storage;
 /// </summary>
 internal static class Locks
 {
-    /// <summary>
-    /// Expressions of SQL: until the transaction ends, which a batch by itself is, prepared statements use one plan for
-    /// all parameters, by indices, however small the tables were when it was made. For statements that find rows by
-    /// their keys: PostgreSQL else plans those that take arrays again each time, which costs it more than their work.
-    /// </summary>
-    public const string OnePlan =
-        "set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true)";
-
-    /// <summary>Expressions of SQL that end <see cref="OnePlan"/> early.</summary>
-    public const string UsualPlans =
-        "set_config('plan_cache_mode', null, true), set_config('enable_seqscan', null, true)";
-
     /// <summary>A statement: commits what was written under <see cref="Hold"/>, and keeps the locks.</summary>
     public const string CommitAndKeep = "commit and chain";
 
@@ -53,7 +41,8 @@ internal static class Locks
     {
         batch.Add("begin");
         batch.Add(
-            $"select {OnePlan}, pg_advisory_lock_shared($1)", new NpgsqlParameter<long> { TypedValue = _erasure });
+            $"select {Planner.OnePlan}, pg_advisory_lock_shared($1)",
+            new NpgsqlParameter<long> { TypedValue = _erasure });
 
         // In one order everywhere, so that two never wait for each other.
         batch.Add(
@@ -88,7 +77,8 @@ internal static class Locks
     /// Adds to a batch: waits until nobody else changes rings, and keeps them away until the open transaction ends.
     /// </summary>
     public static void HoldRings(NpgsqlBatch batch) =>
-        batch.Add($"select {OnePlan}, pg_advisory_xact_lock($1)", new NpgsqlParameter<long> { TypedValue = _rings });
+        batch.Add(
+            $"select {Planner.OnePlan}, pg_advisory_xact_lock($1)", new NpgsqlParameter<long> { TypedValue = _rings });
 
     /// <summary>The same at once.</summary>
     public static Task HoldRingsAsync(NpgsqlConnection connection, CancellationToken cancellation) =>

@@ -49,13 +49,9 @@ internal static class LogEndpoints
         }
 
         var most = Math.Clamp(limit, LargestMessage + 1, MostEvents);
-        var rows = new List<LogRow>(most);
-        await foreach (var row in log.ReadAsync(cursor, most, cancellation))
-        {
-            rows.Add(row);
-        }
-
-        if (rows.Count == most)
+        var rows = await log.ReadAsync(cursor, most, cancellation);
+        var isFull = rows.Count == most;
+        if (isFull)
         {
             // The last message may go on behind the limit; it opens the next page instead.
             var last = rows[^1].BusMessageId;
@@ -63,7 +59,7 @@ internal static class LogEndpoints
         }
 
         var next = rows.Count == 0 ? cursor : rows[^1].Cursor;
-        var caughtUp = !await log.HasMoreAsync(next, cancellation);
+        var caughtUp = !isFull && !await log.HasMoreAsync(next, cancellation);
         context.Response.ContentType = "application/json";
         await using var writer = new Utf8JsonWriter(context.Response.BodyWriter);
         Write(writer, rows, next, caughtUp, customEvents);

@@ -1,7 +1,6 @@
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Envelopes;
-using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
@@ -13,11 +12,12 @@ internal static class Aliases
     public static async Task<IReadOnlyList<ReadEvent>> CheckAsync(
         NpgsqlConnection connection, IReadOnlyList<ReadEvent> events, CancellationToken cancellation)
     {
+        // The offsets keep PostgreSQL from reading a whole table into a hash.
         const string Sql = """
             select id from unnest(@ids) as previous (id)
-            where exists (select from customers where customer_id = id)
-               or exists (select from identities where customer_id = id)
-               or exists (select from events where kind = 'OrderPlaced' and customer_id = id)
+            where exists (select from customers where customer_id = id offset 0)
+               or exists (select from identities where customer_id = id offset 0)
+               or exists (select from events where kind = 'OrderPlaced' and customer_id = id offset 0)
             """;
 
         var ids = events.Where(IsAlias).Select(read => read.AnonymousId!).Distinct().ToArray();
@@ -26,7 +26,7 @@ internal static class Aliases
             return events;
         }
 
-        var customers = (await connection.QueryAsync<string>(Sql, new { ids }, cancellation)).ToHashSet();
+        var customers = (await connection.QueryLogAsync<string>(Sql, new { ids }, cancellation)).ToHashSet();
         customers.UnionWith(events.Where(ShowsCustomer).Select(read => read.CustomerId!));
         return
         [

@@ -9,19 +9,22 @@ namespace Ecom.Ingestion.Storage;
 /// <summary>Everything that this service holds about one customer: to give it out, and to forget it.</summary>
 /// <remarks>
 /// A browser counts as the customer's own if it is linked to no other customer; only then do its anonymous events go
-/// with
-/// the customer. Neither question has an index of its own on the raw log: both are rare, and every index costs each
-/// event.
+/// with the customer.
 /// </remarks>
 internal sealed class CustomerData(NpgsqlDataSource database, Outbox outbox, ErasedIds erased, TimeProvider clock)
 {
+    // The first condition is for the index.
+    private const string IsOwn = """
+        hashtext(coalesce(customer_id, anonymous_id)) = any(array(select hashtext(unnest(@browsers || @customerId))))
+        and (customer_id = @customerId or (customer_id is null and anonymous_id = any(@browsers)))
+        """;
+
     /// <summary>All there is; null if there is nothing.</summary>
     public async Task<CustomerExport?> ExportAsync(string customerId, CancellationToken cancellation)
     {
-        const string Events = """
-            select event_id, kind, occurred_at, received_at, body from events
-            where customer_id = @customerId or (customer_id is null and anonymous_id = any(@browsers))
-            order by transaction_id, position
+        const string Events = $"""
+            with own as materialized (select * from events where {IsOwn})
+            select event_id, kind, occurred_at, received_at, body from own order by transaction_id, position
             """;
         const string Customer = """
             select country, region, city, birth_year, gender, traits::text as traits_json, email_domain, registered_at,
@@ -34,7 +37,7 @@ internal sealed class CustomerData(NpgsqlDataSource database, Outbox outbox, Era
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         var browsers = await FindOwnBrowsersAsync(connection, customerId, cancellation);
-        var events = await connection.QueryAsync<ExportedEvent>(Events, new { customerId, browsers }, cancellation);
+        var events = await connection.QueryLogAsync<ExportedEvent>(Events, new { customerId, browsers }, cancellation);
         var master = await connection.QuerySingleOrDefaultAsync<ExportedCustomer>(
             Customer, new { customerId }, cancellation);
         var consents = await connection.QueryAsync<Consent>(Consents, new { customerId }, cancellation);
@@ -53,14 +56,10 @@ internal sealed class CustomerData(NpgsqlDataSource database, Outbox outbox, Era
         var browsers = await FindOwnBrowsersAsync(connection, customerId, cancellation);
         var parameters = new { customerId, browsers };
         Task<int> DeleteAsync(string sql) => connection.ExecuteAsync(sql, parameters, cancellation);
-        var events = await DeleteAsync("""
-            delete from events
-            where customer_id = @customerId or (customer_id is null and anonymous_id = any(@browsers))
-            """);
-        var rejections = await DeleteAsync("""
-            delete from rejections
-            where customer_id = @customerId or (customer_id is null and anonymous_id = any(@browsers))
-            """);
+        async Task<int> DeleteOwnAsync(string table) => (await connection.QueryLogAsync<int>(
+            $"delete from {table} where {IsOwn} returning 1", parameters, cancellation)).Count;
+        var events = await DeleteOwnAsync("events");
+        var rejections = await DeleteOwnAsync("rejections");
         await DeleteAsync("delete from consents where customer_id = @customerId");
         await DeleteAsync("delete from customers where customer_id = @customerId");
         await DeleteAsync("delete from identities where customer_id = @customerId");

@@ -1,7 +1,5 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using Npgsql;
-using NpgsqlTypes;
 
 namespace Ecom.Ingestion.Storage;
 
@@ -13,36 +11,25 @@ namespace Ecom.Ingestion.Storage;
 /// </remarks>
 internal sealed class LogReader(NpgsqlDataSource database)
 {
-    // Ordered by the column, not by the text of the same name that is answered: only the column has an index.
-    internal const string Page = """
-        select transaction_id::text::bigint, position, kind, bus_message_id, body, link_message_id, link_body
-        from events
-        where (transaction_id, position) > ($1::text::xid8, $2)
-            and transaction_id < log_transaction(pg_snapshot_xmin(pg_current_snapshot()))
-        order by events.transaction_id, events.position
-        limit $3
-        """;
+    private const string After = "(transaction_id, position) > (@TransactionId::text::xid8, @Position)";
+
+    // By the column, not by the number of the same name that is answered: only the column has an index.
+    private const string InOrder = "order by events.transaction_id, events.position";
 
     /// <summary>Rows after a cursor, at most <paramref name="limit"/>.</summary>
-    public async IAsyncEnumerable<LogRow> ReadAsync(
-        LogCursor after, int limit, [EnumeratorCancellation] CancellationToken cancellation)
+    public async Task<List<LogRow>> ReadAsync(LogCursor after, int limit, CancellationToken cancellation)
     {
-        await using var command = database.CreateCommand(Page);
-        AddCursor(command, after);
-        command.Parameters.Add(new NpgsqlParameter<int> { TypedValue = limit });
-        await using var reader = await command.ExecuteReaderAsync(cancellation);
-        while (await reader.ReadAsync(cancellation))
-        {
-            yield return new LogRow
-            {
-                Cursor = new LogCursor(reader.GetInt64(0), reader.GetInt64(1)),
-                Kind = reader.GetString(2),
-                BusMessageId = reader.GetGuid(3),
-                Body = reader.GetString(4),
-                LinkMessageId = await reader.IsDBNullAsync(5, cancellation) ? null : reader.GetGuid(5),
-                LinkBody = await reader.IsDBNullAsync(6, cancellation) ? null : reader.GetString(6),
-            };
-        }
+        const string Sql = $"""
+            select transaction_id::text::bigint, position, kind, bus_message_id, body, link_message_id, link_body
+            from events
+            where {After} and transaction_id < (select log_transaction(pg_snapshot_xmin(pg_current_snapshot())))
+            {InOrder}
+            limit @limit
+            """;
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await connection.QueryLogAsync<LogRow>(
+            Sql, new { after.TransactionId, after.Position, limit }, cancellation);
     }
 
     /// <summary>
@@ -50,27 +37,22 @@ internal sealed class LogReader(NpgsqlDataSource database)
     /// </summary>
     public async Task<bool> HasMoreAsync(LogCursor after, CancellationToken cancellation)
     {
-        await using var command = database.CreateCommand(
-            "select exists (select from events where (transaction_id, position) > ($1::text::xid8, $2))");
-        AddCursor(command, after);
-        return (bool)(await command.ExecuteScalarAsync(cancellation))!;
-    }
+        const string Sql = $"select position from events where {After} {InOrder} limit 1";
 
-    private static void AddCursor(NpgsqlCommand command, LogCursor cursor)
-    {
-        command.Parameters.Add(new NpgsqlParameter<string>
-        {
-            TypedValue = cursor.TransactionId.ToString(CultureInfo.InvariantCulture),
-            NpgsqlDbType = NpgsqlDbType.Text,
-        });
-        command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = cursor.Position });
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await connection.QueryLogAsync<long>(Sql, new { after.TransactionId, after.Position }, cancellation)
+            is not [];
     }
 }
 
 /// <summary>A row of the raw log as it is given out again.</summary>
 internal sealed record LogRow
 {
-    public required LogCursor Cursor { get; init; }
+    public required long TransactionId { get; init; }
+
+    public required long Position { get; init; }
+
+    public LogCursor Cursor => new(TransactionId, Position);
 
     public required string Kind { get; init; }
 

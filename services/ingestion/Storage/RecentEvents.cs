@@ -1,4 +1,3 @@
-using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
@@ -48,7 +47,8 @@ internal sealed class RecentEvents(NpgsqlDataSource database)
     private async Task<IReadOnlyList<RecentEvent>> ReadAsync(
         string sql, object parameters, CancellationToken cancellation)
     {
-        return await database.QueryAsync<RecentEvent>(sql, parameters, cancellation);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await connection.QueryLogAsync<RecentEvent>(sql, parameters, cancellation);
     }
 }
 

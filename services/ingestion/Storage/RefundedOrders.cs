@@ -1,7 +1,6 @@
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Envelopes;
 using Ecom.ServiceDefaults.Messaging;
-using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
@@ -68,11 +67,14 @@ internal static class RefundedOrders
     {
         const string Sql = """
             select body from order_keys
-            join events on events.transaction_id = order_keys.transaction_id and events.event_id = order_keys.event_id
+            cross join lateral (
+                select body from events
+                where events.transaction_id = order_keys.transaction_id and events.event_id = order_keys.event_id
+                limit 1) as placed
             where order_id = any(@ids)
             """;
 
-        var bodies = await connection.QueryAsync<string>(Sql, new { ids }, cancellation);
+        var bodies = await connection.QueryLogAsync<string>(Sql, new { ids }, cancellation);
         return bodies.Select(Outbox.Deserialize<OrderPlaced>).ToDictionary(order => order.OrderId);
     }
 }

@@ -32,7 +32,7 @@ internal sealed class ReturnedGoods
 
         var keys = wholes.Select(read => read.BusinessId!).ToArray();
         var known = await connection.QueryAsync<string>(Wholes, new { keys }, cancellation);
-        var bodies = await connection.QueryAsync<string>(Refunds, new { orders }, cancellation);
+        var bodies = await connection.QueryLogAsync<string>(Refunds, new { orders }, cancellation);
         var refunds = orders.ToDictionary(order => order, _ => new Dictionary<string, OrderRefunded>());
         foreach (var refund in bodies.Select(Outbox.Deserialize<OrderRefunded>))
         {

@@ -41,10 +41,7 @@ internal sealed partial class OutboxRelay(
     /// again. The statement is planned while the table is empty, when reading all of it looks cheapest; that plan would
     /// stay. One plan serves every batch: to make a new one took as long as to run it.
     /// </remarks>
-    internal const string ClaimSettings = """
-        select set_config('synchronous_commit', 'off', true), set_config('enable_seqscan', 'off', true),
-            set_config('plan_cache_mode', 'force_generic_plan', true)
-        """;
+    internal const string ClaimSettings = $"select set_config('synchronous_commit', 'off', true), {Planner.OnePlan}";
 
     private const int RowsAtOnce = 256;
     private static readonly TimeSpan _publishTimeout = TimeSpan.FromSeconds(20);

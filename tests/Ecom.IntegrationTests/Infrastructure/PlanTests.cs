@@ -45,6 +45,9 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     /// <summary>The service's database.</summary>
     protected NpgsqlDataSource Database { get; private set; } = null!;
 
+    /// <summary>How the service itself connects.</summary>
+    protected string ConnectionString => _service.Configuration.GetConnectionString("Postgres")!;
+
     /// <summary>SQL that fills the service's tables with <see cref="Many"/> rows each.</summary>
     protected abstract string Fill { get; }
 

@@ -1,9 +1,12 @@
+using Ecom.Contracts;
+using Ecom.Contracts.Orders;
 using Ecom.Ingestion;
+using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Storage;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.ServiceDefaults.Messaging.Failures;
-using Ecom.Testing;
+using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
 using Xunit;
@@ -21,10 +24,11 @@ public sealed class IngestionPlanTests(Backends backends)
         create table events_old partition of events for values from (minvalue) to (current_date);
         create table events_new partition of events for values from (current_date) to (maxvalue);
         insert into events (received_at, occurred_at, event_id, client, message_id, kind, subject, backfill,
-            bus_message_id, body)
+            bus_message_id, body, customer_id, anonymous_id)
         select now() - make_interval(days => (i <= {{Many}} / 2)::int), now(), gen_random_uuid(), 'c', i::text,
                case when i % 2 = 0 then 'CustomEvent' else 'ProductViewed' end,
-               case when i % {{Rare}} = 0 then 'Rare' else 'Usual' end, false, gen_random_uuid(), '{}'
+               case when i % {{Rare}} = 0 then 'Rare' else 'Usual' end, false, gen_random_uuid(), '{}',
+               case when i % 10 < 4 then 'c' || i / 10 end, 'b' || i / 10
         from generate_series(1, {{Many}}) i;
         insert into order_keys (order_id, event_id)
         select lpad(i::text, 200, '0'), gen_random_uuid() from generate_series(1, {{Many}}) i;
@@ -47,20 +51,67 @@ public sealed class IngestionPlanTests(Backends backends)
     [Fact]
     public async Task A_page_of_the_log_costs_what_it_gives_however_long_the_log_is()
     {
-        await using var command = Database.CreateCommand($"explain (analyze, format json) {LogReader.Page}");
-        command.Parameters.Add(new NpgsqlParameter<string> { TypedValue = "0" });
-        command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = 0 });
-        command.Parameters.Add(new NpgsqlParameter<int> { TypedValue = Page });
-        var plan = QueryPlan.RowsOf((string)(await command.ExecuteScalarAsync())!);
+        var transaction = await Database.QuerySingleAsync<long>(
+            "select transaction_id::text::bigint from events limit 1", null, default);
+        foreach (var cursor in new LogCursor[] { default, new(transaction, Many / 3), new(transaction, Many) })
+        {
+            await AssertCheapAsync<LogReader>(log => log.ReadAsync(cursor, Page, default), most: Page + 1);
+            await AssertCheapAsync<LogReader>(
+                async log => Assert.Equal(cursor.Position < Many, await log.HasMoreAsync(cursor, default)), most: 1);
+        }
 
-        // Of each partition a page may be read, and one row to see that there is no more.
-        Assert.All(plan, node => Assert.InRange(node.Rows, 0, Page + 1));
         await AssertCheapAsync<RecentEvents>(events => events.ReadAsync(Page, default));
         await AssertCheapAsync<RecentEvents>(events => events.ReadNamedAsync("Rare", Page, default));
         await AssertCheapAsync<RecentEvents>(events => events.ReadNamedAsync("Usual", Page, default));
 
         // A kind is looked for among the newest 10,000.
         await AssertCheapAsync<RecentEvents>(events => events.ReadKindAsync("None", Page, default), most: 10_001);
+    }
+
+    [Fact]
+    public async Task A_customer_is_exported_and_erased_without_reading_the_others()
+    {
+        await RunAsync("""
+            insert into identities (anonymous_id, customer_id, linked_at) values ('b7', 'c7', now());
+            update rejections set anonymous_id = 'b7' where position = 1;
+            update events set anonymous_id = 'c7' where message_id = '99';
+            update events set customer_id = 'b7' where message_id = '98';
+            """);
+
+        await AssertCheapAsync<CustomerData>(
+            async data => Assert.Equal(10, (await data.ExportAsync("c7", default))!.Events.Count));
+        await AssertCheapAsync<CustomerData>(
+            async data => Assert.True(await data.EraseAsync("c7", default) is { Events: 10, Rejections: 1 }));
+    }
+
+    [Fact]
+    public async Task Statements_on_the_log_are_not_planned_again_for_each_call()
+    {
+        await using var database = NpgsqlDataSource.Create(
+            $"{ConnectionString};Maximum Pool Size=1;Max Auto Prepare=40;Auto Prepare Min Usages=1");
+        await new LogReader(database).ReadAsync(default, Page, default);
+        await new LogReader(database).HasMoreAsync(default, default);
+        await new RecentEvents(database).ReadAsync(Page, default);
+        await using var connection = await database.OpenConnectionAsync();
+        await using var transaction = await connection.BeginTransactionAsync();
+        await LookUpAsync(connection);
+
+        var plans = await connection.QueryAsync<long>(
+            "select custom_plans from pg_prepared_statements where statement ~ @log", new { log = "events" }, default);
+        Assert.Equal([0, 0, 0, 0, 0, 0], plans);
+        Assert.Equal("auto", await connection.ExecuteScalarAsync<string>("show plan_cache_mode", null, default));
+    }
+
+    [Fact]
+    public async Task Refunds_and_aliases_read_only_their_own_orders()
+    {
+        await RunAsync("""
+            update events set kind = case when position % 2 = 0 then 'OrderPlaced' else 'OrderRefunded' end;
+            analyze events;
+            """);
+        await using var connection = await Database.OpenConnectionAsync();
+
+        await AssertCheapAsync<LogReader>(_ => LookUpAsync(connection));
     }
 
     [Fact]
@@ -101,5 +152,40 @@ public sealed class IngestionPlanTests(Backends backends)
 
         // What 256 pages hold.
         await AssertCheapAsync<LogRetention>(old => old.PruneKeysAsync("order_keys", before, default), most: 9_000);
+    }
+
+    // What a group with many aliases and the refund of a whole order asks the log.
+    private static async Task LookUpAsync(NpgsqlConnection connection)
+    {
+        var read = new ReadEvent
+        {
+            EventId = Guid.NewGuid(),
+            MessageId = "m",
+            Client = "c",
+            Kind = "any",
+            OccurredAt = default,
+            ReceivedAt = default,
+        };
+        var refund = read with
+        {
+            Message = new OrderRefunded
+            {
+                EventId = read.EventId,
+                RefundId = "r",
+                OrderId = "o",
+                Lines = [],
+                Total = new Money { Amount = 0, Currency = "GBP", BaseAmount = 0, BaseCurrency = "GBP" },
+                RefundedAt = default,
+                ReceivedAt = default,
+                PartitionKey = "o",
+            },
+            BusinessId = "r",
+            FromOrder = new FromOrder(IsWhole: true, HasTotal: false, HasCurrency: false, new HashSet<string>()),
+        };
+        await RefundedOrders.CompleteAsync(connection, [refund], default);
+        await Aliases.CheckAsync(
+            connection,
+            [.. Enumerable.Range(0, 500).Select(number => read with { IsAlias = true, AnonymousId = $"b{number}" })],
+            default);
     }
 }
