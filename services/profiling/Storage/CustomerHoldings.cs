@@ -20,8 +20,8 @@ internal sealed class CustomerHoldings(NpgsqlDataSource database)
     {
         const string Sql = """
             select product_id, name from touched_products left join products using (product_id)
-            where owner = @Key or owner in (
-                select 'b:' || anonymous_id from customer_browsers where customer_id = @customerId)
+            where owner = any(@Key || array(
+                select 'b:' || anonymous_id from customer_browsers where customer_id = @customerId))
             group by product_id, name order by sum(weight) desc, product_id
             """;
 

@@ -84,8 +84,13 @@ public sealed class ProfilingPlanTests(Backends backends)
     }
 
     [Fact]
-    public Task A_customer_is_erased_without_reading_the_others() =>
-        AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync("c1", ["b1"], default));
+    public async Task A_customer_is_exported_and_erased_without_reading_the_others()
+    {
+        await AssertCheapAsync<CustomerHoldings>(
+            async held => Assert.Single(await held.ReadProductsAsync("c1", default)));
+        await AssertCheapAsync<CustomerHoldings>(held => held.ReadAudiencesAsync("c1", default));
+        await AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync("c1", ["b1"], default));
+    }
 
     [Fact]
     public async Task Pages_cost_what_they_give()
