@@ -162,21 +162,28 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
         string productId, DateOnly from, DateOnly to, CancellationToken cancellation)
     {
         const string Sql = """
-            select days.day::date as day, sold,
-                   case when level.stock is not null then greatest(level.stock - since, 0)::int end as stock
-            from generate_series(@from::timestamp, @to::timestamp, '1 day') as days (day)
-            left join lateral (
-                select stock, told_at, stock_levels.day from stock_levels
-                where product_id = @productId and stock_levels.day <= days.day
-                order by stock_levels.day desc
-                limit 1) as level on true
-            cross join lateral (
-                select coalesce(sum(units) filter (where order_lines.day = days.day), 0)::int as sold,
-                       coalesce(sum(units) filter (where placed_at > told_at and imported_at is null), 0) as since
-                from order_lines
-                where product_id = @productId and order_lines.day between least(level.day, days.day) and days.day
-                  and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)) as sales
-            order by days.day
+            with counted as (
+                select coalesce(max(day), @from) as day from stock_levels where product_id = @productId and day <= @from
+            ),
+            daily as (
+                select days.day::date as day, sold,
+                       level.stock - sum(taken) over (partition by level.day order by days.day) as stock
+                from counted
+                cross join generate_series(counted.day::timestamp, @to::timestamp, '1 day') as days (day)
+                left join lateral (
+                    select stock, told_at, stock_levels.day from stock_levels
+                    where product_id = @productId and stock_levels.day <= days.day
+                    order by stock_levels.day desc
+                    limit 1) as level on true
+                cross join lateral (
+                    select coalesce(sum(units), 0)::int as sold,
+                           coalesce(sum(units) filter (where placed_at > told_at and imported_at is null), 0) as taken
+                    from order_lines
+                    where product_id = @productId and order_lines.day = days.day::date
+                      and not exists (select from cancelled_orders c where c.order_id = order_lines.order_id)) as sales
+            )
+            select day, sold, case when stock is not null then greatest(stock, 0)::int end as stock
+            from daily where day >= @from order by day
             """;
 
         return await database.QueryAsync<StockDay>(Sql, new { productId, from, to }, cancellation);

@@ -161,6 +161,24 @@ public sealed partial class ForecastingPlanTests(Backends backends)
     }
 
     [Fact]
+    public async Task Stock_by_day_reads_each_sale_since_the_last_count_once()
+    {
+        await RunAsync($"""
+            insert into stock_levels values ('mug', {_day} - 200, now() - interval '1 year', 500);
+            insert into order_lines (order_id, product_id, day, units, revenue, placed_at)
+            select 'm' || back, 'mug', {_day} - back, 1, 500, now() from generate_series(0, 200) back;
+            truncate cancelled_orders;
+            insert into cancelled_orders values ('m100');
+            """);
+
+        await AssertCheapAsync<StockStore>(async store =>
+        {
+            var days = await store.ReadDaysAsync("mug", _today.AddDays(-27), _today, default);
+            Assert.Equal(Enumerable.Range(300, 28).Reverse(), days.Select(day => day.Stock ?? 0));
+        });
+    }
+
+    [Fact]
     public async Task A_run_reads_the_sales_of_its_next_products_only()
     {
         await AssertCheapAsync<ForecastStore>(store => store.ReadRunsAsync(1, default));
