@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Microsoft.Extensions.Hosting;
 
 namespace Ecom.ServiceDefaults.Jobs;
@@ -33,6 +34,17 @@ internal sealed class IdleMemory : BackgroundService
         return true;
     }
 
+    /// <summary>
+    /// Returns the pages that the runtime has freed, mostly after compiling, and that the GNU C library would keep.
+    /// </summary>
+    public static void ReleaseNative()
+    {
+        if (NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), "malloc_trim", out _))
+        {
+            _ = Trim(keep: 0);
+        }
+    }
+
     /// <inheritdoc />
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -42,7 +54,15 @@ internal sealed class IdleMemory : BackgroundService
             if (IsDue(GC.GetTotalAllocatedBytes()))
             {
                 GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+
+                // The runtime frees its own memory in the seconds after a collection.
+                await Task.Delay(_interval / 2, stoppingToken);
+                ReleaseNative();
             }
         }
     }
+
+    [DllImport("libc", EntryPoint = "malloc_trim")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Trim(nuint keep);
 }

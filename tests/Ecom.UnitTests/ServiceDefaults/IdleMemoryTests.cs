@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.UnitTests.ServiceDefaults;
@@ -25,5 +26,30 @@ public sealed class IdleMemoryTests
         var collections = Enumerable.Range(0, 360).Count(interval => memory.IsDue(interval * MiB));
 
         Assert.Equal(11, collections);
+    }
+
+    [Fact]
+    public void Freed_native_pages_between_used_ones_go_back_to_the_system()
+    {
+        const int Size = 64 * 1024;
+        var blocks = Enumerable.Range(0, 400).Select(_ => Marshal.AllocHGlobal(Size)).ToList();
+        blocks.ForEach(block => Marshal.WriteByte(block, Size / 2, 1));
+        var freed = blocks.Where((_, index) => index % 2 == 0).ToList();
+        freed.ForEach(Marshal.FreeHGlobal);
+
+        IdleMemory.ReleaseNative();
+
+        // Other threads may have taken some of them again.
+        Assert.InRange(freed.Count(block => IsResident(block + (Size / 2))), 0, freed.Count / 2);
+        blocks.Except(freed).ToList().ForEach(Marshal.FreeHGlobal);
+    }
+
+    // The highest bit of a page's entry says that it is in memory.
+    private static bool IsResident(nint address)
+    {
+        using var pages = File.OpenHandle("/proc/self/pagemap");
+        var entry = new byte[sizeof(long)];
+        RandomAccess.Read(pages, entry, address / Environment.SystemPageSize * sizeof(long));
+        return BitConverter.ToInt64(entry) < 0;
     }
 }
