@@ -18,7 +18,8 @@ namespace Ecom.IntegrationTests.Replicas;
 [Trait("Length", "Long")]
 public sealed class ReplicaThroughputTests(Backends backends, ITestOutputHelper output) : IClassFixture<Backends>
 {
-    private const int Messages = 60;
+    // A round must last many times as long as the pause between two looks at the count.
+    private const int Messages = 300;
     private const int EventsInEach = 100;
     private const int Rounds = 3;
     private const int MostRounds = 12;
@@ -63,13 +64,13 @@ public sealed class ReplicaThroughputTests(Backends backends, ITestOutputHelper 
     private static async Task<double> EventsPerSecondAsync(ServiceHost publisher, NpgsqlDataSource database)
     {
         var bus = publisher.Services.GetRequiredService<IBus>();
-        var before = await CountAsync(database);
+        await using var empty = database.CreateCommand("truncate shop_events");
+        await empty.ExecuteNonQueryAsync();
         var now = TimeProvider.System.GetUtcNow();
         var messages = Enumerable.Range(0, Messages).Select(_ => Views(now)).ToArray();
         var watch = Stopwatch.StartNew();
         await Task.WhenAll(messages.Select(message => bus.Publish(message)));
-        await Eventually.BeTrueAsync(
-            async () => await CountAsync(database) == before + (Messages * EventsInEach));
+        await Eventually.BeTrueAsync(async () => await CountAsync(database) == Messages * EventsInEach);
         return Messages * EventsInEach / watch.Elapsed.TotalSeconds;
     }
 
