@@ -13,8 +13,14 @@ internal static class GrowthBench
 {
     private const int Turns = 5;
 
-    // Code is optimised after a few calls: else the short history would pay for it, and hide what grows.
-    private static readonly Dictionary<string, string> _variables = new() { ["DOTNET_TC_CallCountThreshold"] = "8" };
+    private static readonly Dictionary<string, string> _variables = new()
+    {
+        // Code is optimised after a few calls: else the short history would pay for it, and hide what grows.
+        ["DOTNET_TC_CallCountThreshold"] = "8",
+
+        // The default refuses to train on more than about nine million events.
+        ["Training__MemoryLimitMegabytes"] = "4096",
+    };
 
     /// <param name="options">The histories.</param>
     /// <param name="report">Called with each stage.</param>
