@@ -6,7 +6,7 @@ namespace Ecom.Ingestion.Storage;
 
 /// <summary>Runs statements that find rows of the raw log by an index.</summary>
 /// <remarks>
-/// The log has a partition a day. Planning a statement for a year of them takes ten times as long as running it, so
+/// The log has a partition a day. Planning a statement for a year of them takes much longer than running it, so
 /// each is planned once. Such a plan must follow the order of the index even if the log was empty when it was made, and
 /// its high estimates must not make the server compile it.
 /// </remarks>
