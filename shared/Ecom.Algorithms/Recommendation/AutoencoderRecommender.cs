@@ -63,21 +63,28 @@ public sealed class AutoencoderRecommender : IRecommender
     /// common, the mean likelihood, is left out.
     /// </summary>
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions)
+    public void Contributions(History history, int item, Span<float> contributions) =>
+        ContributionsOfMany(history, [item], contributions);
+
+    /// <inheritdoc/>
+    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         history.Check(_itemIds.Length);
         contributions.Clear();
-        var (items, weights) = (history.Items.ToArray(), history.Weights.ToArray());
+        var weights = history.Weights;
         var unit = InverseLength(weights);
         var encoding = new AutoencoderPass(_net);
         for (var step = 0; step < Steps; step++)
         {
-            encoding.Run(items, weights, unit * (step + 0.5f) / Steps);
-            var byFirst = encoding.BackToFirst(_net.Decoder.Row(item));
-            for (var at = 0; at < items.Length; at++)
+            encoding.Run(history.Items, weights, unit * (step + 0.5f) / Steps);
+            for (var row = 0; row < items.Length; row++)
             {
-                var slope = TensorPrimitives.Dot(Input(items[at]), byFirst.AsSpan());
-                contributions[at] += weights[at] * unit * slope / Steps;
+                var byFirst = encoding.BackToFirst(_net.Decoder.Row(items[row]));
+                for (var at = 0; at < history.Length; at++)
+                {
+                    var slope = TensorPrimitives.Dot(Input(history.Items[at]), byFirst.AsSpan());
+                    contributions[(row * history.Length) + at] += weights[at] * unit * slope / Steps;
+                }
             }
         }
     }

@@ -104,20 +104,28 @@ public sealed class BehaviourModel : IRecommender
     /// <inheritdoc/>
     /// <remarks>Kinds of the same item share its part by their weights where the model within adds them
     /// up.</remarks>
-    public void Contributions(History history, int item, Span<float> contributions)
+    public void Contributions(History history, int item, Span<float> contributions) =>
+        ContributionsOfMany(history, [item], contributions);
+
+    /// <inheritdoc/>
+    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var read = Read(history);
-        var parts = new float[read.Items.Count];
-        _inner.Contributions(
+        var parts = new float[items.Length * read.Items.Count];
+        _inner.ContributionsOfMany(
             History.OfDistinct(CollectionsMarshal.AsSpan(read.Items), CollectionsMarshal.AsSpan(read.Weights)),
-            item,
+            items,
             parts);
-        for (var at = 0; at < history.Length; at++)
+        for (var row = 0; row < items.Length; row++)
         {
-            var (kind, place) = (history.Items[at] / Math.Max(1, _itemIds.Length), read.Places[at]);
-            contributions[at] = place < 0
-                ? 0
-                : parts[place] * history.Weights[at] * _weights[kind] / read.Weights[place];
+            for (var at = 0; at < history.Length; at++)
+            {
+                var (kind, place) = (history.Items[at] / Math.Max(1, _itemIds.Length), read.Places[at]);
+                contributions[(row * history.Length) + at] = place < 0
+                    ? 0
+                    : parts[(row * read.Items.Count) + place] * history.Weights[at] * _weights[kind]
+                        / read.Weights[place];
+            }
         }
     }
 

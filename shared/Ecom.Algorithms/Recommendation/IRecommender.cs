@@ -53,7 +53,7 @@ public interface IRecommender
 
     /// <summary>The same for several items at once: what they have in common is computed once.</summary>
     /// <param name="history">Items, each in [0, items).</param>
-    /// <param name="items">The items that are to be explained.</param>
+    /// <param name="items">The items that are to be explained, each once.</param>
     /// <param name="contributions">One row of history items for each of them.</param>
     void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {

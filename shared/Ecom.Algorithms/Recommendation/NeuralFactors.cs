@@ -72,17 +72,24 @@ public sealed class NeuralFactors : IRecommender
     /// with each other; they do not add up to the score.
     /// </summary>
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions)
+    public void Contributions(History history, int item, Span<float> contributions) =>
+        ContributionsOfMany(history, [item], contributions);
+
+    /// <inheritdoc/>
+    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         history.Check(_itemIds.Length);
         var pass = new NeuralFactorsPass(_net, User(history));
-        pass.Run(Vector(_net.Items, item), ItemFirst(item));
-        var byUser = pass.BackToUser(Vector(_net.Items, item));
         var scale = InverseLength(history.Weights);
-        for (var at = 0; at < history.Length; at++)
+        for (var row = 0; row < items.Length; row++)
         {
-            var slope = TensorPrimitives.Dot(Vector(_net.History, history.Items[at]), byUser);
-            contributions[at] = history.Weights[at] * scale * slope;
+            pass.Run(Vector(_net.Items, items[row]), ItemFirst(items[row]));
+            var byUser = pass.BackToUser(Vector(_net.Items, items[row]));
+            for (var at = 0; at < history.Length; at++)
+            {
+                var slope = TensorPrimitives.Dot(Vector(_net.History, history.Items[at]), byUser);
+                contributions[(row * history.Length) + at] = history.Weights[at] * scale * slope;
+            }
         }
     }
 

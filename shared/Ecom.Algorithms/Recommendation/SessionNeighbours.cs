@@ -92,29 +92,29 @@ public sealed class SessionNeighbours : IRecommender
     }
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions)
+    public void Contributions(History history, int item, Span<float> contributions) =>
+        ContributionsOfMany(history, [item], contributions);
+
+    /// <inheritdoc/>
+    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         contributions.Clear();
         var scratch = Rent();
         foreach (var (session, _) in Nearest(history, scratch))
         {
-            var items = _sessions.Of(session);
-            if (!items.Contains(item))
+            var held = _sessions.Of(session);
+            var anchor = Anchor(history, held);
+            for (var row = 0; row < items.Length; row++)
             {
-                continue;
-            }
-
-            var anchor = Anchor(history, items);
-            var share = 0f;
-            for (var place = 0; place < items.Length; place++)
-            {
-                share += items[place] == item ? Spread(place - anchor) * _itemWeights[item] : 0;
-            }
-
-            share /= MathF.Pow(items.Length, _options.LengthPower);
-            for (var at = 0; at < history.Length; at++)
-            {
-                contributions[at] += items.Contains(history.Items[at]) ? share * Weight(history, at) : 0;
+                if (held.Contains(items[row]))
+                {
+                    var share = ShareOf(items[row], held, anchor);
+                    var own = contributions.Slice(row * history.Length, history.Length);
+                    for (var at = 0; at < history.Length; at++)
+                    {
+                        own[at] += held.Contains(history.Items[at]) ? share * Weight(history, at) : 0;
+                    }
+                }
             }
         }
 
@@ -172,6 +172,18 @@ public sealed class SessionNeighbours : IRecommender
         * _matchWeights[history.Items[at]];
 
     private float Spread(int distance) => MathF.Exp(-Math.Abs(distance) / _options.SpreadDecay);
+
+    // What a session adds to the score of one of its items, for each unit of weight that it shares with the history.
+    private float ShareOf(int item, ReadOnlySpan<int> session, int anchor)
+    {
+        var share = 0f;
+        for (var place = 0; place < session.Length; place++)
+        {
+            share += session[place] == item ? Spread(place - anchor) * _itemWeights[item] : 0;
+        }
+
+        return share / MathF.Pow(session.Length, _options.LengthPower);
+    }
 
     // Where the newest item of the history stands in the session: around it lies what may come next.
     private static int Anchor(History history, ReadOnlySpan<int> session)

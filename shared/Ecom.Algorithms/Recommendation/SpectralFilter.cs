@@ -111,14 +111,26 @@ public sealed class SpectralFilter : IRecommender
     }
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions)
+    public void Contributions(History history, int item, Span<float> contributions) =>
+        ContributionsOfMany(history, [item], contributions);
+
+    /// <inheritdoc/>
+    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        var target = new float[_length];
-        TensorPrimitives.Multiply(Vector(item), _spectrum, target);
+        var (target, shares) = (new float[_length], new float[history.Length]);
         for (var at = 0; at < history.Length; at++)
         {
-            contributions[at] = _degrees[item] * Share(history, at)
-                * TensorPrimitives.Dot(Vector(history.Items[at]), target);
+            shares[at] = Share(history, at);
+        }
+
+        for (var row = 0; row < items.Length; row++)
+        {
+            TensorPrimitives.Multiply(Vector(items[row]), _spectrum, target);
+            for (var at = 0; at < history.Length; at++)
+            {
+                contributions[(row * history.Length) + at] = _degrees[items[row]] * shares[at]
+                    * TensorPrimitives.Dot(Vector(history.Items[at]), target);
+            }
         }
     }
 

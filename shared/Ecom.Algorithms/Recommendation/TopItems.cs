@@ -10,6 +10,13 @@ internal static class TopItems
 {
     private const int Lanes = 16;
 
+    // From so many wanted, out of so many times more, a first pass costs less than the candidates that it spares.
+    private const int Many = 256;
+    private const int Sparse = 4;
+
+    // The sign, the exponent and four bits of the fraction: ranges of a sixteenth of a power of two.
+    private const int RangeShift = 19;
+
     /// <summary>The best items of a model for one history, by all scores.</summary>
     public static ScoredItem[] Of(IRecommender model, History history, int count, ReadOnlySpan<int> exclude)
     {
@@ -32,6 +39,11 @@ internal static class TopItems
             return [];
         }
 
+        if (count >= Many && scores.Length >= Sparse * count && floor >= 0)
+        {
+            floor = Math.Max(floor, FloorOf(scores, count + exclude.Length));
+        }
+
         var best = new BestItems(Math.Min(count, scores.Length), floor, scores.Length, exclude);
         var item = 0;
         for (; item + Lanes <= scores.Length; item += Lanes)
@@ -52,5 +64,28 @@ internal static class TopItems
         }
 
         return best.ToArray();
+    }
+
+    // A number that at least so many scores exceed, and few more; 0 if fewer are positive. Positive numbers are in the
+    // order of their bits.
+    private static float FloorOf(ReadOnlySpan<float> scores, int count)
+    {
+        Span<int> inRange = stackalloc int[1 << (32 - RangeShift)];
+        foreach (var bits in MemoryMarshal.Cast<float, uint>(scores))
+        {
+            inRange[(int)(bits >> RangeShift)]++;
+        }
+
+        // Infinity shares its range with NaN, and is not counted.
+        var range = BitConverter.SingleToInt32Bits(float.MaxValue) >> RangeShift;
+        for (var above = 0; range > 0; range--)
+        {
+            if ((above += inRange[range]) >= count)
+            {
+                return MathF.BitDecrement(BitConverter.Int32BitsToSingle(range << RangeShift));
+            }
+        }
+
+        return 0;
     }
 }

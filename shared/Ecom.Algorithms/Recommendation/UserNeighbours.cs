@@ -1,3 +1,6 @@
+using System.Buffers;
+using System.Numerics.Tensors;
+
 namespace Ecom.Algorithms.Recommendation;
 
 /// <summary>User-to-user collaborative filtering: what those took up whose histories are most like the
@@ -7,8 +10,8 @@ namespace Ecom.Algorithms.Recommendation;
 /// filtering", SIGIR 1999. Similarity: the cosine of histories, items weighed by ln(users / users with the item), so
 /// that what everybody has says nothing. Score of an item: the sum of the similarities of the neighbours who have
 /// it.</para>
-/// <para>Cost: fit O(entries); score O(Σ users of the history's items + neighbours · their items); memory as the
-/// data, which the artefact carries without the users' ids. Deterministic.</para>
+/// <para>Cost: fit O(entries); score O(users + Σ users of the history's items + neighbours · their items); memory
+/// as the data, which the artefact carries without the users' ids. Deterministic.</para>
 /// </remarks>
 public sealed class UserNeighbours : IRecommender
 {
@@ -77,23 +80,39 @@ public sealed class UserNeighbours : IRecommender
 
     /// <inheritdoc/>
     /// <remarks>A history item's part: its share in the likeness of the neighbours who have the item.</remarks>
-    public void Contributions(History history, int item, Span<float> contributions)
+    public void Contributions(History history, int item, Span<float> contributions) =>
+        ContributionsOfMany(history, [item], contributions);
+
+    /// <inheritdoc/>
+    public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         contributions.Clear();
         var norm = Norm(history.Items, history.Weights);
+        var (inHistory, asked) = (PlacesOf(history.Items), PlacesOf(items));
+        var shares = new List<(int At, float Share)>();
         foreach (var neighbour in Nearest(history))
         {
-            var items = _users.ItemsOf(neighbour.Item);
-            if (items.BinarySearch(item) < 0)
+            var held = _users.ItemsOf(neighbour.Item);
+            var weights = _users.WeightsOf(neighbour.Item);
+            var scale = (norm * _norms[neighbour.Item]) + _options.Shrinkage;
+            shares.Clear();
+            for (var place = 0; place < held.Length; place++)
             {
-                continue;
+                if (inHistory[held[place]] is var at and >= 0)
+                {
+                    shares.Add((at, WeightOf(history, at) * weights[place] / scale));
+                }
             }
 
-            for (var at = 0; at < history.Length; at++)
+            foreach (var item in held)
             {
-                var place = items.BinarySearch(history.Items[at]);
-                contributions[at] += place < 0 ? 0 : Product(history, at, _users.WeightsOf(neighbour.Item)[place])
-                    / ((norm * _norms[neighbour.Item]) + _options.Shrinkage);
+                if (asked[item] is var row and >= 0)
+                {
+                    foreach (var (at, share) in shares)
+                    {
+                        contributions[(row * history.Length) + at] += share;
+                    }
+                }
             }
         }
     }
@@ -149,32 +168,48 @@ public sealed class UserNeighbours : IRecommender
 
     private ScoredItem[] Nearest(History history)
     {
-        var products = new float[_users.UserCount];
+        var users = _users.UserCount;
+        var rented = ArrayPool<float>.Shared.Rent(2 * users);
+        var likeness = rented.AsSpan(0, users);
+        likeness.Clear();
         for (var at = 0; at < history.Length; at++)
         {
             var holders = _byItem.ItemsOf(history.Items[at]);
             var weights = _byItem.WeightsOf(history.Items[at]);
+            var own = WeightOf(history, at);
             for (var holder = 0; holder < holders.Length; holder++)
             {
-                products[holders[holder]] += Product(history, at, weights[holder]);
+                likeness[holders[holder]] += own * weights[holder];
             }
         }
 
-        var norm = Norm(history.Items, history.Weights);
-        for (var user = 0; user < products.Length; user++)
-        {
-            products[user] = products[user] == 0
-                ? 0
-                : products[user] / ((norm * _norms[user]) + _options.Shrinkage);
-        }
-
-        return TopItems.Select(products, _options.Neighbours, floor: 0, exclude: []);
+        // A user without items may get 0 / 0, which is never selected.
+        var scales = rented.AsSpan(users, users);
+        TensorPrimitives.Multiply(_norms, Norm(history.Items, history.Weights), scales);
+        TensorPrimitives.Add(scales, _options.Shrinkage, scales);
+        TensorPrimitives.Divide(likeness, scales, likeness);
+        var nearest = TopItems.Select(likeness, _options.Neighbours, floor: 0, exclude: []);
+        ArrayPool<float>.Shared.Return(rented);
+        return nearest;
     }
 
-    private float Product(History history, int at, float weight)
+    // Where each item stands among some; -1 if it doesn't.
+    private int[] PlacesOf(ReadOnlySpan<int> items)
+    {
+        var places = new int[_itemIds.Length];
+        places.AsSpan().Fill(-1);
+        for (var at = 0; at < items.Length; at++)
+        {
+            places[items[at]] = at;
+        }
+
+        return places;
+    }
+
+    private float WeightOf(History history, int at)
     {
         var rarity = _rarity[history.Items[at]];
-        return history.Weights[at] * rarity * rarity * weight;
+        return history.Weights[at] * rarity * rarity;
     }
 
     private float Norm(ReadOnlySpan<int> items, ReadOnlySpan<float> weights)

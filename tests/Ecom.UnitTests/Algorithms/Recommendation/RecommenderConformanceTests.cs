@@ -68,6 +68,24 @@ public sealed class RecommenderConformanceTests
         }
     }
 
+    // By memory, which shows work that is done again for each item and doesn't vary as time does.
+    [Theory]
+    [MemberData(nameof(Kinds))]
+    public void Explaining_a_list_costs_little_more_than_explaining_one_item(string kind)
+    {
+        var model = Fit(kind, Shops.TwoTastes(1));
+        long BytesFor(int[] items)
+        {
+            var parts = new float[items.Length * 2];
+            model.ContributionsOfMany(Shops.History(3, 12), items, parts);
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            model.ContributionsOfMany(Shops.History(3, 12), items, parts);
+            return GC.GetAllocatedBytesForCurrentThread() - before;
+        }
+
+        Assert.InRange(BytesFor([.. Enumerable.Range(0, 20)]), 0, 4 * BytesFor([4]));
+    }
+
     [Theory]
     [MemberData(nameof(Kinds))]
     public void The_same_data_and_seed_give_the_same_bytes_with_any_number_of_threads(string kind)

@@ -24,6 +24,25 @@ public sealed class TopItemsTests
         Assert.Equal(sorted, best);
     }
 
+    [Theory]
+    [InlineData(40, 1)]
+    [InlineData(1_000_000, 1)]
+    [InlineData(1_000_000, 50)]
+    public void Many_out_of_very_many_are_those_of_a_full_sort(int values, int onePositiveIn)
+    {
+        var random = new Random(values);
+        var scores = Enumerable.Range(0, 10_000)
+            .Select(item => (item % onePositiveIn == 0 ? 1 : -1) * random.Next(values) / 8f).ToArray();
+        (scores[1], scores[2], scores[3]) = (float.NaN, float.PositiveInfinity, float.Epsilon);
+        var sorted = scores.Select((score, item) => new ScoredItem(item, score))
+            .Where(one => one.Score > 0).OrderByDescending(one => one.Score).ThenBy(one => one.Item).ToArray();
+        int[] exclude = [.. sorted[1..].Take(sorted.Length / 10).Select(one => one.Item)];
+
+        var best = TopItems.Select(scores, 300, floor: 0, exclude);
+
+        Assert.Equal(sorted.ExceptBy(exclude, one => one.Item).Take(300), best);
+    }
+
     [Fact]
     public void NaN_and_scores_at_the_floor_are_never_selected()
     {
