@@ -29,21 +29,26 @@ internal sealed class ServedShop(SystemClient client, IngestionTarget target)
         if (!await IsServedAsync(cancellation))
         {
             await new TrainingRuns(client, "bench").RunAsync(_models, report, cancellation);
-            report("waiting for the lists of every customer");
-            while (!await IsServedAsync(cancellation))
-            {
-                await Task.Delay(_poll, cancellation);
-            }
         }
+
+        report("waiting for the lists of every customer");
+        do
+        {
+            // The last promotion may still be on its way.
+            await Task.Delay(_poll, cancellation);
+        }
+        while (!await IsServedAsync(cancellation) || await IsMakingListsAsync(cancellation));
 
         return SavedShop.Load(ImportCommand.StateFolder)
             ?? throw new SetupException("The loaded shop was not kept: run ./ecom demo.");
     }
 
-    private async Task<bool> IsServedAsync(CancellationToken cancellation)
-    {
-        var generations = await client.GetAsync("recommendation", "/v1/generations", cancellation);
-        return generations is JsonArray rows
-            && rows.Any(row => row?["state"]?.GetValue<string>() == "current" && row["customers"]?.GetValue<int>() > 0);
-    }
+    private async Task<bool> IsServedAsync(CancellationToken cancellation) => (await GenerationsAsync(cancellation))
+        .Any(row => row?["state"]?.GetValue<string>() == "current" && row["customers"]?.GetValue<int>() > 0);
+
+    private async Task<bool> IsMakingListsAsync(CancellationToken cancellation) =>
+        (await GenerationsAsync(cancellation)).Any(row => row?["state"]?.GetValue<string>() is "pending" or "running");
+
+    private async Task<JsonArray> GenerationsAsync(CancellationToken cancellation) =>
+        await client.GetAsync("recommendation", "/v1/generations", cancellation) as JsonArray ?? [];
 }
