@@ -73,6 +73,7 @@ internal static class Composition
         builder.Services.AddSingleton<RedisErasure>();
         builder.Services.AddSingleton<ReturnedIds>();
         builder.Services.AddSingleton<ListMaker>();
+        builder.Services.AddSingleton(new ListPace(Environment.ProcessorCount));
         builder.Services.AddSingleton<RecentlyShown>();
         builder.Services.AddSingleton<Recommendations>();
         builder.Services.AddSingleton<ChangeStore>();

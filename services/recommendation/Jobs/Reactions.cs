@@ -20,6 +20,7 @@ internal sealed partial class Reactions(
     VisitorStore visitors,
     ListStore lists,
     ListMaker maker,
+    RedisErasure erasure,
     CurrentModel current,
     IOptions<RecommendationOptions> options,
     TimeProvider clock,
@@ -59,6 +60,7 @@ internal sealed partial class Reactions(
         {
             var read = await visitors.ReadAsync(touched, SeenSince, cancellation);
             await lists.WriteStatesAsync(read.Visitors.Select(history => StateOf(history, read.Ticket)));
+            await erasure.EraseAgainAsync(read, cancellation);
         }
     }
 
@@ -84,6 +86,8 @@ internal sealed partial class Reactions(
                 await lists.WriteListsAsync(served.Generation.Number, made.Concat(strangers.Select(visitor =>
                     new VisitorValue(visitor, read.Ticket, CompactList.Encode(read.Ticket, []), _strangerLifetime))));
             }
+
+            await erasure.EraseAgainAsync(read, cancellation);
         }
         catch (Exception error) when (!cancellation.IsCancellationRequested)
         {

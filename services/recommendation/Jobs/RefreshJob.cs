@@ -18,6 +18,7 @@ internal sealed partial class RefreshJob(
     VisitorStore visitors,
     ListStore lists,
     ListMaker maker,
+    ListPace pace,
     ListRepair repair,
     RedisErasure erasure,
     RedisEpoch epochs,
@@ -65,18 +66,19 @@ internal sealed partial class RefreshJob(
         {
             await MakeAsync(
                 wanted.Epoch == epoch ? wanted : await generations.StartAsync(wanted, epoch, cancellation),
+                isUrgent: isLost || current is null,
                 cancellation);
         }
     }
 
-    private async Task MakeAsync(Generation wanted, CancellationToken cancellation)
+    private async Task MakeAsync(Generation wanted, bool isUrgent, CancellationToken cancellation)
     {
         using var span = Telemetry.Source.StartActivity("refresh lists");
         span?.SetTag("ecom.model.version", wanted.ModelVersion);
-        await span.WatchAsync(WriteAndSwitchAsync(wanted, cancellation));
+        await span.WatchAsync(WriteAndSwitchAsync(wanted, isUrgent, cancellation));
     }
 
-    private async Task WriteAndSwitchAsync(Generation wanted, CancellationToken cancellation)
+    private async Task WriteAndSwitchAsync(Generation wanted, bool isUrgent, CancellationToken cancellation)
     {
         var started = Stopwatch.GetTimestamp();
         ModelWithIds model;
@@ -92,7 +94,7 @@ internal sealed partial class RefreshJob(
             return;
         }
 
-        if (await WritePersonalListsAsync(wanted, model, cancellation) is not { } customers)
+        if (await WritePersonalListsAsync(wanted, model, isUrgent, cancellation) is not { } customers)
         {
             return;
         }
@@ -114,33 +116,47 @@ internal sealed partial class RefreshJob(
     private async Task<string?> ReadEpochAsync() =>
         await epochs.TryReadAsync() is { } epoch ? CompactList.InEpoch(epoch) : null;
 
-    // Null when another version is wanted by now.
+    // Null when another version is wanted by now, or Redis has lost something.
     private async Task<int?> WritePersonalListsAsync(
-        Generation wanted, ModelWithIds model, CancellationToken cancellation)
+        Generation wanted, ModelWithIds model, bool isUrgent, CancellationToken cancellation)
     {
         var cursor = wanted.CustomerCursor;
         var written = wanted.Customers;
-        while (true)
+        var size = ListPace.Fewest;
+        while (await ReadEpochAsync() == wanted.Epoch)
         {
             var seenSince = clock.GetUtcNow() - options.Value.SessionLifetime;
-            var read = await visitors.ReadAfterAsync(cursor, seenSince, BatchSize, cancellation);
+            var read = await visitors.ReadAfterAsync(cursor, seenSince, size, cancellation);
             if (read.Visitors.Count == 0)
             {
                 return written;
             }
 
-            await lists.WriteListsAsync(wanted.Number, read.Visitors.Select(history => new VisitorValue(
-                history.Visitor, read.Ticket, maker.Make(history, read.Ticket, model))));
+            pace.Begin();
+            var began = Stopwatch.GetTimestamp();
+            VisitorValue[] made =
+            [
+                .. read.Visitors.Select(history =>
+                    new VisitorValue(history.Visitor, read.Ticket, maker.Make(history, read.Ticket, model))),
+            ];
+            var worked = Stopwatch.GetElapsedTime(began);
+            await lists.WriteListsAsync(wanted.Number, made);
 
             // Also restores what Redis lost.
             await lists.WriteStatesAsync(read.Visitors.Select(history => Reactions.StateOf(history, read.Ticket)));
+            await erasure.EraseAgainAsync(read, cancellation);
             cursor = read.Visitors[^1].Visitor;
             written += read.Visitors.Count(history => Visitor.IsCustomer(history.Visitor));
             if (!await generations.SaveProgressAsync(wanted.Number, cursor, written, 0, cancellation))
             {
                 return null;
             }
+
+            size = ListPace.SizeAfter(made.Length, worked);
+            await Task.Delay(isUrgent ? TimeSpan.Zero : pace.PauseAfter(worked), cancellation);
         }
+
+        return null;
     }
 
     private async Task WriteSimilarListsAsync(long generation, ModelWithIds model, CancellationToken cancellation)
@@ -156,9 +172,10 @@ internal sealed partial class RefreshJob(
 
     private async Task DropOldAsync(CancellationToken cancellation)
     {
-        foreach (var dropped in await generations.DropOldAsync(cancellation))
+        // All that were ever dropped, in the same pass over the keys: an earlier one may have been interrupted.
+        if (await generations.DropOldAsync(cancellation) is not [])
         {
-            await lists.DeleteAsync(dropped, cancellation);
+            await lists.DeleteAsync(await generations.ReadDroppedAsync(cancellation), cancellation);
         }
     }
 

@@ -19,6 +19,7 @@ internal sealed partial class Recommendations(
     AlikeLists alike,
     RecentlyShown recently,
     Reactions reactions,
+    ListPace pace,
     ServedAnswers served,
     AnswerSampling sampling,
     IOptions<RecommendationOptions> options,
@@ -37,6 +38,7 @@ internal sealed partial class Recommendations(
     public async Task<Utf8Answer> AnswerAsync(RecommendationRequest request)
     {
         var started = Stopwatch.GetTimestamp();
+        pace.NoteAnswer();
         var model = current.Served;
         var visitor = Visitor.Of(request.CustomerId, request.AnonymousId);
         var values = await lists.ReadAsync(model, visitor, SeedsIn(model, request));

@@ -150,6 +150,11 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
         return await database.QueryAsync<long>(Sql, null, cancellation);
     }
 
+    /// <summary>All generations that are marked as dropped.</summary>
+    public async Task<IReadOnlyList<long>> ReadDroppedAsync(CancellationToken cancellation) =>
+        await database.QueryAsync<long>(
+            "select generation from generations where state = 'dropped'", null, cancellation);
+
     private async Task SwitchAsync(
         NpgsqlConnection connection, Generation next, DateTimeOffset now, CancellationToken cancellation)
     {

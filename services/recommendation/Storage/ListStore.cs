@@ -27,6 +27,7 @@ internal sealed partial class ListStore(
     private const string PopularKey = "recommendation:popular";
     private const string TrendingKey = "recommendation:trending";
     private const string SegmentsKey = "recommendation:segments";
+    private const string ListsAndSimilar = "recommendation:[ls]i*";
     private const int MostKeptVisitors = 8_192;
     private const int WritesAtOnce = 500;
 
@@ -105,21 +106,20 @@ internal sealed partial class ListStore(
     public Task WriteSegmentsAsync(IReadOnlyCollection<SegmentItems> segments) =>
         WriteAsync([(SegmentsKey, ListCodec.Encode(segments))]);
 
-    /// <summary>Deletes lists of a generation that is no longer kept.</summary>
-    public async Task DeleteAsync(long generation, CancellationToken cancellation)
+    /// <summary>Deletes the lists of generations that are no longer kept, in one pass over all keys.</summary>
+    public async Task DeleteAsync(IEnumerable<long> generations, CancellationToken cancellation)
     {
         using var span = RedisSpans.Start("SCAN and UNLINK");
-        string[] patterns = [$"recommendation:list:{generation}:*", $"recommendation:similar:{generation}:*"];
+        var prefixes = generations.SelectMany(one => new[] { ListPrefix(one), SimilarPrefix(one) }).ToHashSet();
+        var database = redis.GetDatabase();
         foreach (var server in await epochs.FindServersAsync())
         {
-            foreach (var pattern in patterns)
+            var keys = server.KeysAsync(database.Database, ListsAndSimilar, pageSize: 1_000)
+                .Select(key => key.ToString())
+                .Where(key => prefixes.Contains(key[..(key.IndexOf('{', StringComparison.Ordinal) + 1)]));
+            await foreach (var some in keys.Chunk(WritesAtOnce).WithCancellation(cancellation))
             {
-                var keys = server.KeysAsync(
-                    redis.GetDatabase().Database, pattern: pattern, pageSize: 1_000);
-                await foreach (var key in keys.WithCancellation(cancellation))
-                {
-                    await redis.GetDatabase().KeyDeleteAsync(key);
-                }
+                await Task.WhenAll(some.Select(key => database.KeyDeleteAsync(key)));
             }
         }
     }
@@ -276,8 +276,9 @@ internal sealed partial class ListStore(
 
     private static string ListPrefix(long generation) => $"recommendation:list:{generation}:{{";
 
-    private static string SimilarKey(long generation, string product) =>
-        $"recommendation:similar:{generation}:{{{product}}}";
+    private static string SimilarPrefix(long generation) => $"recommendation:similar:{generation}:{{";
+
+    private static string SimilarKey(long generation, string product) => SimilarPrefix(generation) + product + "}";
 
     private static string StateKey(string visitor) => StatePrefix + "{" + visitor + "}";
 }

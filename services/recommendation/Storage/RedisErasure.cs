@@ -15,6 +15,19 @@ internal sealed class RedisErasure(
         await lists.EraseAsync(visitors, known.Select(generation => generation.Number));
     }
 
+    /// <summary>
+    /// Erases those who were erased after their history was read. Call it when their values are written: an erasure
+    /// that it doesn't see yet deletes them later.
+    /// </summary>
+    public async Task EraseAgainAsync(VisitorHistories written, CancellationToken cancellation)
+    {
+        var visitors = written.Visitors.Select(history => history.Visitor);
+        if (await returned.FindAmongAsync(visitors, cancellation) is { Count: > 0 } gone)
+        {
+            await EraseAsync(gone, cancellation);
+        }
+    }
+
     /// <summary>Erases those who came back with an older state of Redis.</summary>
     public async Task EraseAgainAsync(CancellationToken cancellation)
     {

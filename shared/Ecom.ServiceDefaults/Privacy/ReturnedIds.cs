@@ -5,7 +5,7 @@ using StackExchange.Redis;
 
 namespace Ecom.ServiceDefaults.Privacy;
 
-/// <summary>Erased ids that came back with an older state of Redis.</summary>
+/// <summary>Erased ids that came back into Redis: with an older state of it, or with a write under way.</summary>
 public sealed class ReturnedIds(
     NpgsqlDataSource database, ErasedIds erased, IConnectionMultiplexer redis, RedisEpoch epochs)
 {
@@ -28,7 +28,7 @@ public sealed class ReturnedIds(
                 .Select(key => key.ToString()[(prefix.Length + 1)..^1]);
             await foreach (var some in ids.Chunk(BatchSize).WithCancellation(cancellation))
             {
-                if (await FindErasedAsync(some, cancellation) is { Count: > 0 } back)
+                if (await FindAmongAsync(some, cancellation) is { Count: > 0 } back)
                 {
                     yield return back;
                 }
@@ -36,7 +36,8 @@ public sealed class ReturnedIds(
         }
     }
 
-    private async Task<IReadOnlySet<string>> FindErasedAsync(string[] ids, CancellationToken cancellation)
+    /// <summary>Finds them among ids that were just written.</summary>
+    public async Task<IReadOnlySet<string>> FindAmongAsync(IEnumerable<string> ids, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         return await erased.FindAsync(connection, ids, cancellation);

@@ -35,7 +35,7 @@ public sealed class RedisClusterTests(Backends backends) : IClassFixture<Backend
         await lists.WriteSimilarAsync(1, [.. products.Select(product => (product, new byte[] { 1 }))]);
         Assert.Equal(20, await CountAsync());
 
-        await lists.DeleteAsync(1, default);
+        await lists.DeleteAsync([1], default);
 
         Assert.Equal(0, await CountAsync());
 

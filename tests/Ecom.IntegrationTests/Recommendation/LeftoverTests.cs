@@ -1,0 +1,82 @@
+using Ecom.Recommendation.Jobs;
+using Ecom.Recommendation.Storage;
+using Ecom.ServiceDefaults.Privacy;
+using Ecom.ServiceDefaults.Storage;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using StackExchange.Redis;
+using Xunit;
+using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
+
+namespace Ecom.IntegrationTests.Recommendation;
+
+/// <summary>What must not stay in Redis: erased visitors, and lists that are no longer kept.</summary>
+public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
+{
+    private static readonly string[] _both = ["c:ann", "c:bea"];
+
+    [Theory]
+    [InlineData("all lists")]
+    [InlineData("a reaction")]
+    [InlineData("states")]
+    public async Task A_customer_who_is_erased_while_values_are_made_is_not_written_back(string making)
+    {
+        await using var host = await RecommendationHost.StartAsync(backends);
+        var services = host.Service.Services;
+        await using var connection = await host.ConnectAsync();
+
+        // The histories as they were read, and the erasure as it is known when they are written.
+        await connection.ExecuteAsync(
+            """
+            insert into visitor_products (visitor, product_id, bought, last_at)
+            select unnest(@Visitors), 'a', true, now()
+            """,
+            new { Visitors = _both },
+            default);
+        await services.GetRequiredService<ErasedIds>().RememberAsync(connection, ["c:ann"], default);
+        await (making switch
+        {
+            "all lists" => host.PromoteAsync(["a", "b"], ["a", "b"]),
+            "a reaction" => services.GetRequiredService<Reactions>().MakeAsync(_both, default),
+            _ => services.GetRequiredService<Reactions>().WriteStatesAsync(_both, default),
+        });
+
+        Assert.NotEmpty(await KeysAsync(host, "*{c:bea}"));
+        Assert.Empty(await KeysAsync(host, "*{c:ann}"));
+    }
+
+    [Fact]
+    public async Task Lists_whose_deletion_was_interrupted_go_with_the_next_generation_that_is_dropped()
+    {
+        await using var host = await RecommendationHost.StartAsync(backends);
+        await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("a", 1)));
+        await host.ConsumedAsync();
+        await host.PromoteAsync(["a", "b"], ["a", "b"]);
+        var generations = host.Service.Services.GetRequiredService<GenerationStore>();
+        await RefreshAsync(2);
+        await using var connection = await host.ConnectAsync();
+        await connection.ExecuteAsync("update generations set state = 'dropped' where generation = 1", null, default);
+        Assert.NotEmpty(await KeysAsync(host, "recommendation:*:1:{*"));
+
+        foreach (var number in new[] { 3, 4, 5 })
+        {
+            await RefreshAsync(number);
+        }
+
+        await Eventually.ReadAsync(() => KeysAsync(host, "recommendation:*:[12]:{*"), keys => keys.Count == 0);
+        Assert.Equal(3, (await KeysAsync(host, "recommendation:list:[345]:{c:ann}")).Count);
+
+        async Task RefreshAsync(int number)
+        {
+            Assert.True(await generations.RequestRefreshAsync(default));
+            await Eventually.ReadAsync(() => generations.ReadCurrentAsync(default), now => now?.Number == number);
+        }
+    }
+
+    private static async Task<List<RedisKey>> KeysAsync(RecommendationHost host, string pattern)
+    {
+        var redis = host.Service.Services.GetRequiredService<IConnectionMultiplexer>();
+        return await redis.GetServers()[0].KeysAsync(redis.GetDatabase().Database, pattern).ToListAsync();
+    }
+}
