@@ -32,6 +32,8 @@ internal sealed partial class ModelJob(
     // It reads many payments, and the budget is a day's.
     private static readonly TimeSpan _betweenPrices = TimeSpan.FromMinutes(10);
 
+    private readonly DriftSample _sample = new(recent.ReadVectorsAsync);
+
     // A week that holds nothing to measure is not looked at again the same day.
     private DateTime _measured;
 
@@ -59,8 +61,8 @@ internal sealed partial class ModelJob(
     {
         var now = clock.GetUtcNow();
         var limits = options.Value.Model;
-        var vectors = recent.ReadVectorsAsync(champion.Since, limits.DriftPayments, cancellation);
-        var drift = await ModelDrift.OfAsync(served, vectors, now);
+        var newest = await recent.ListNewestAsync(champion.Since, limits.DriftPayments, cancellation);
+        var drift = await _sample.CompareAsync(served, newest, now, cancellation);
         Telemetry.Drift.Record(drift.Score);
         var objection = drift.Objection(served, limits, champion.SuspendedAt is not null);
         if (await models.WatchAsync(champion, drift, objection, cancellation))

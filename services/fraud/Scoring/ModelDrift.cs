@@ -22,22 +22,35 @@ internal sealed record ModelDrift
 
     public required DateTimeOffset MeasuredAt { get; init; }
 
-    /// <summary>Compares vectors; the version scores them again, since it may be suspended.</summary>
-    public static async Task<ModelDrift> OfAsync(
-        ServedModel served, IAsyncEnumerable<IReadOnlyDictionary<string, double?>> vectors, DateTimeOffset now)
+    /// <summary>
+    /// The bin of each feature of a payment, then that of its score; the version scores it again, since it may be
+    /// suspended.
+    /// </summary>
+    public static byte[] BinsOf(ServedModel served, IReadOnlyDictionary<string, double?> vector)
     {
-        var (model, reference) = (served.Model, served.Model.Reference);
+        var (reference, row) = (served.Model.Reference, served.RowOf(vector));
+        var bins = new byte[row.Length + 1];
+        for (var at = 0; at < row.Length; at++)
+        {
+            bins[at] = checked((byte)reference.Features[at].BinOf(row[at]));
+        }
+
+        bins[^1] = checked((byte)reference.Score.BinOf(served.Model.Score(row)));
+        return bins;
+    }
+
+    /// <summary>Compares payments, each given by its <see cref="BinsOf"/>.</summary>
+    public static ModelDrift Of(ServedModel served, IReadOnlyCollection<byte[]> sample, DateTimeOffset now)
+    {
+        var (model, reference, payments) = (served.Model, served.Model.Reference, sample.Count);
         var features = reference.Features.Select(bins => new long[bins.Count]).ToArray();
         var scores = new long[reference.Score.Count];
-        var payments = 0;
-        await foreach (var vector in vectors)
+        foreach (var bins in sample)
         {
-            var row = served.RowOf(vector);
-            payments++;
-            scores[reference.Score.BinOf(model.Score(row))]++;
-            for (var at = 0; at < row.Length; at++)
+            scores[bins[^1]]++;
+            for (var at = 0; at < features.Length; at++)
             {
-                features[at][reference.Features[at].BinOf(row[at])]++;
+                features[at][bins[at]]++;
             }
         }
 

@@ -6,7 +6,7 @@ namespace Ecom.Fraud.Scoring;
 internal sealed class ModelOptions
 {
     /// <summary>
-    /// The newest payments that are compared with what the model saw. Default 10,000.
+    /// The newest payments that are compared with what the model saw; each takes 300 bytes. Default 10,000.
     /// </summary>
     [Range(100, 1_000_000)]
     public int DriftPayments { get; init; } = 10_000;

@@ -1,6 +1,4 @@
-using System.Runtime.CompilerServices;
 using Ecom.Fraud.Payments;
-using Dapper;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -9,28 +7,39 @@ namespace Ecom.Fraud.Storage;
 /// <summary>Reads what was decided lately: what drift and the price of a look are made of.</summary>
 internal sealed class RecentDecisions(NpgsqlDataSource database, VectorStore vectors)
 {
-    /// <summary>Vectors of the newest payments that were decided since an instant, imported ones left out.</summary>
+    /// <summary>Ids of the newest payments that were decided since an instant, imported ones left out.</summary>
     /// <remarks>
-    /// What was tried more than a day before does not count: an import is not looked through each time. One by one:
-    /// thousands of them at once would be memory whose clearing holds up payments.
+    /// What was tried more than a day before does not count: an import is not looked through each time.
     /// </remarks>
-    public async IAsyncEnumerable<NamedVector> ReadVectorsAsync(
-        DateTimeOffset since, int limit, [EnumeratorCancellation] CancellationToken cancellation)
+    public async Task<IReadOnlyList<string>> ListNewestAsync(
+        DateTimeOffset since, int limit, CancellationToken cancellation)
     {
         const string Sql = """
-            select packed_vector, vector::text from decisions
+            select payment_id from decisions
             where attempted_at >= @began and decided_at >= @since and not backfill and not degraded
             order by attempted_at desc
             limit @limit
             """;
 
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        var rows = connection.QueryUnbufferedAsync<(byte[]?, string?)>(
-            Sql, new { since = since.UtcDateTime, began = since.AddDays(-1).UtcDateTime, limit });
-        await foreach (var (packed, json) in rows.WithCancellation(cancellation))
+        return await database.QueryAsync<string>(
+            Sql, new { since = since.UtcDateTime, began = since.AddDays(-1).UtcDateTime, limit }, cancellation);
+    }
+
+    /// <summary>Vectors of payments, by id; one that was erased is missing.</summary>
+    public async Task<IReadOnlyDictionary<string, NamedVector>> ReadVectorsAsync(
+        string[] payments, CancellationToken cancellation)
+    {
+        const string Sql =
+            "select payment_id, packed_vector, vector::text from decisions where payment_id = any(@payments)";
+
+        var found = new Dictionary<string, NamedVector>();
+        foreach (var (payment, packed, json) in
+            await database.QueryAsync<(string, byte[]?, string?)>(Sql, new { payments }, cancellation))
         {
-            yield return await vectors.ReadAsync(packed, json, cancellation);
+            found[payment] = await vectors.ReadAsync(packed, json, cancellation);
         }
+
+        return found;
     }
 
     /// <summary>The newest decisions that a version had a part in, newest first, imported ones left out.</summary>

@@ -223,8 +223,8 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await AssertCheapAsync<PolicyStore>(policies => policies.ReadCurrentAsync(default));
         await AssertCheapAsync<ModelStore>(models => models.ReadRolesAsync(default));
         await AssertCheapAsync<QualityStore>(quality => quality.MeasureAsync(_now, default));
-        await AssertCheapAsync<RecentDecisions>(
-            recent => recent.ReadVectorsAsync(_now.AddDays(-30), Page, default).ToListAsync().AsTask());
+        await AssertCheapAsync<RecentDecisions>(async recent => await recent.ReadVectorsAsync(
+            [.. await recent.ListNewestAsync(_now.AddDays(-30), Page, default)], default));
         await AssertCheapAsync<RecentChanges>(recent => recent.PruneAsync(default));
         await AssertCheapAsync<PaymentLedger>(ledger => ledger.ReadUncountedAsync(_now, Page, default));
         await AssertCheapAsync<LabelStore>(labels => labels.MatureAsync(TimeSpan.FromDays(30), Page, default));
