@@ -98,6 +98,7 @@ services:
       RABBITMQ_DEFAULT_VHOST: ecom
     volumes:
       - rabbitmq:/var/lib/rabbitmq
+      - ./deploy/compose/rabbitmq.conf:/etc/rabbitmq/conf.d/20-ecom.conf:ro
     healthcheck:
       test: ["CMD", "rabbitmq-diagnostics", "-q", "check_port_connectivity"]
       interval: 10s

@@ -59,7 +59,14 @@ internal sealed record ServerContainer
             ["RABBITMQ_DEFAULT_PASS"] = instance.Secret(RabbitMqServer.Name),
             ["RABBITMQ_DEFAULT_VHOST"] = RabbitMqServer.VirtualHost,
         },
-        Arguments = [],
+
+        // Only a file can set it.
+        Arguments =
+        [
+            "sh", "-c",
+            $"echo 'raft.wal_max_size_bytes = {RabbitMqServer.LogBytes}' >/etc/rabbitmq/conf.d/20-ecom.conf"
+                + " && exec docker-entrypoint.sh rabbitmq-server",
+        ],
         Answers = server.AnswersAsync,
     };
 }

@@ -1,6 +1,8 @@
 using System.Globalization;
 using Ecom.Cli.Infrastructure;
+using Ecom.Testing;
 using Npgsql;
+using RabbitMQ.Client;
 using StackExchange.Redis;
 using Xunit;
 
@@ -45,6 +47,29 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
 
         await _infrastructure.StopAsync(_ => { }, default);
         Assert.Empty(_instance.Processes.All());
+    }
+
+    [Fact]
+    public async Task The_log_that_the_broker_reads_at_its_start_stays_small()
+    {
+        var broker = new RabbitMqServer(_instance, management: false);
+        await broker.TakePortsAsync(default);
+        await broker.StartAsync(default);
+        await using var connection = await new ConnectionFactory { Uri = broker.Address }.CreateConnectionAsync();
+        await using var channel = await connection.CreateChannelAsync(new CreateChannelOptions(true, true));
+        var quorum = new Dictionary<string, object?> { ["x-queue-type"] = "quorum" };
+        await channel.QueueDeclareAsync("busy", durable: true, exclusive: false, autoDelete: false, quorum);
+
+        var body = new byte[RabbitMqServer.LogBytes / 32];
+        for (var sent = 0; sent < 80; sent++)
+        {
+            await channel.BasicPublishAsync(string.Empty, "busy", body);
+        }
+
+        var folder = new DirectoryInfo(Path.Combine(_instance.Root, RabbitMqServer.Name));
+        await Eventually.BeTrueAsync(() => Task.FromResult(
+            folder.GetFiles("*.wal", SearchOption.AllDirectories).Sum(file => file.Length)
+                is > 0 and <= RabbitMqServer.LogBytes));
     }
 
     public async Task DisposeAsync()
