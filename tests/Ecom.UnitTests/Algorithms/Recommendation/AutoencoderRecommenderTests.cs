@@ -30,6 +30,20 @@ public sealed class AutoencoderRecommenderTests
         Assert.Equal(-latent - Math.Log(sum), scores[1], 1e-5);
     }
 
+    [Fact]
+    public void Many_items_are_explained_as_each_is_alone()
+    {
+        var model = Random(items: 9, hidden: 6, latent: 3, layers: 3);
+        var history = History.Of([7, 2, 4], [1, 2, 0.5f]);
+        var (five, six, both) = (new float[3], new float[3], new float[6]);
+        model.Contributions(history, 5, five);
+        model.Contributions(history, 6, six);
+
+        model.ContributionsOfMany(history, [5, 6], both);
+
+        Assert.Equal([.. five, .. six], both);
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(3)]

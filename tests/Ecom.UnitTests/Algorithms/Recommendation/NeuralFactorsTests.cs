@@ -42,6 +42,19 @@ public sealed class NeuralFactorsTests
     }
 
     [Fact]
+    public void Many_items_are_explained_as_each_is_alone()
+    {
+        var model = new NeuralFactors(["a", "b"], _tiny);
+        var (first, second, both) = (new float[2], new float[2], new float[4]);
+        model.Contributions(Shops.History(0, 1), 0, first);
+        model.Contributions(Shops.History(0, 1), 1, second);
+
+        model.ContributionsOfMany(Shops.History(0, 1), [0, 1], both);
+
+        Assert.Equal([.. first, .. second], both);
+    }
+
+    [Fact]
     public void A_stranger_without_history_gets_zeros_and_an_unknown_item_is_refused()
     {
         var model = new NeuralFactors(["a", "b"], _tiny);
