@@ -5,31 +5,34 @@ namespace Ecom.Features;
 /// <summary>What an event adds to a <see cref="Partial"/> under each kind of aggregation.</summary>
 internal static class Aggregating
 {
-    public static void Add(Partial partial, FeatureDefinition definition, TileLevel[] levels, ShopEvent shopEvent)
+    /// <returns>Whether it added to a count or a sum.</returns>
+    public static bool Add(
+        Partial partial, FeatureDefinition definition, ReadOnlySpan<TileLevel> levels, ShopEvent shopEvent)
     {
         if (shopEvent.TakesBack && definition.Aggregation != Aggregation.Count)
         {
-            return;
+            return false;
         }
 
         switch (definition.Aggregation)
         {
             case Aggregation.Distinct:
                 partial.See(shopEvent.Text(definition.Of!.Value)!, shopEvent.AtMs);
-                return;
+                return false;
             case Aggregation.Last:
                 partial.Renew(RegisterOf(definition, shopEvent));
-                return;
+                return false;
             case Aggregation.TimeSinceLast:
                 partial.SeeAt(shopEvent.AtMs);
-                return;
+                return false;
         }
 
         AddToTiles(partial, definition, levels, shopEvent);
+        return !levels.IsEmpty && definition.Aggregation is Aggregation.Count or Aggregation.Sum or Aggregation.Mean;
     }
 
     private static void AddToTiles(
-        Partial partial, FeatureDefinition definition, TileLevel[] levels, ShopEvent shopEvent)
+        Partial partial, FeatureDefinition definition, ReadOnlySpan<TileLevel> levels, ShopEvent shopEvent)
     {
         var number = definition.Of is { } field ? shopEvent.Number(field)!.Value : 0;
         foreach (var level in levels)

@@ -34,7 +34,10 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     internal IReadOnlyDictionary<string, long> Links => _links;
 
     /// <summary>Adds one event of this entity. The caller sees to it that no event is added twice.</summary>
-    public void Add(ShopEvent shopEvent)
+    /// <param name="shopEvent">The event.</param>
+    /// <param name="readFromMs">The earliest instant that will be read: what is out of its reach is left out.</param>
+    /// <returns>Whether it added to a count or a sum.</returns>
+    public bool Add(ShopEvent shopEvent, long? readFromMs = null)
     {
         ArgumentNullException.ThrowIfNull(shopEvent);
         SeeAt(shopEvent.AtMs);
@@ -43,14 +46,30 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
             Link(shopEvent.Anonymous!, shopEvent.AtMs);
         }
 
+        var isCounted = false;
         foreach (var slot in set.SlotsOf(kind, shopEvent.Kind))
         {
             var definition = set.DefinitionsOf(kind)[slot];
-            if (definition.Accepts(shopEvent))
+            if (!definition.Accepts(shopEvent))
             {
-                Aggregating.Add(PartialOf(slot), definition, set.LevelsOf(kind, slot), shopEvent);
+                continue;
             }
+
+            ReadOnlySpan<TileLevel> levels = set.LevelsOf(kind, slot);
+            if (readFromMs is { } fromMs)
+            {
+                var retention = set.RetentionOf(kind, slot);
+                levels = retention.Reaching(levels, shopEvent.AtMs, fromMs);
+                if (levels.IsEmpty && fromMs - shopEvent.AtMs > retention.MembersMs)
+                {
+                    continue;
+                }
+            }
+
+            isCounted |= Aggregating.Add(PartialOf(slot), definition, levels, shopEvent);
         }
+
+        return isCounted;
     }
 
     /// <summary>Adds of a delta what was not applied before.</summary>
@@ -61,7 +80,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
         _applied ??= [];
         if (delta.MessageIds.Any(_applied.Contains))
         {
-            return delta.MessageIds.Count == 1 ? 0 : delta.Apart().Sum(Apply);
+            delta = delta.Without(_applied);
         }
 
         _applied.UnionWith(delta.MessageIds);

@@ -71,6 +71,13 @@ public sealed partial class FeatureSet
     /// </summary>
     public string Version { get; }
 
+    /// <summary>The kinds of events that can change a state.</summary>
+    public IReadOnlyList<ShopEventKind> Events =>
+        [.. Definitions.SelectMany(one => one.Events).Append(ShopEventKind.CustomerIdentified).Distinct()];
+
+    /// <summary>The age from which an event changes no present state, unless it identifies a customer.</summary>
+    public TimeSpan Reach => TimeSpan.FromMilliseconds(_reachesMs.Max());
+
     /// <summary>The definitions of a kind; a visitor has those of customers.</summary>
     public IReadOnlyList<FeatureDefinition> DefinitionsOf(EntityKind kind) => _definitions[(int)kind];
 
@@ -93,7 +100,7 @@ public sealed partial class FeatureSet
     /// <param name="messages">Ids, each once, and events. They must not change afterwards.</param>
     /// <param name="readFrom">
     /// The earliest instant that will be read, if there is one. An event then leaves out the entities none of whose
-    /// windows reach back to it: the sessions of last year, for example.
+    /// windows reach back to it, such as the sessions of last year, and the tiles that no window reaches.
     /// </param>
     /// <returns>As for one message.</returns>
     public IReadOnlyList<EntityDelta> Fold(
@@ -101,7 +108,7 @@ public sealed partial class FeatureSet
     {
         ArgumentNullException.ThrowIfNull(messages);
         var readFromMs = readFrom?.ToUnixTimeMilliseconds();
-        var folds = new Dictionary<EntityKey, (EntityState State, List<Guid> Messages)>();
+        var folds = new Dictionary<EntityKey, EntityDelta>();
         foreach (var (message, events) in messages)
         {
             foreach (var shopEvent in events)
@@ -115,28 +122,17 @@ public sealed partial class FeatureSet
 
                     if (!folds.TryGetValue(entity, out var fold))
                     {
-                        folds[entity] = fold = (new EntityState(this, entity.Kind), []);
+                        folds[entity] = fold = new EntityDelta(this, entity, readFromMs);
                     }
 
-                    fold.State.Add(shopEvent);
-                    if (fold.Messages.Count == 0 || fold.Messages[^1] != message)
-                    {
-                        fold.Messages.Add(message);
-                    }
+                    fold.Add(message, shopEvent);
                 }
             }
         }
 
-        // Once for all entities: of messages that come again, as after a restart, each entity wants its own.
-        var apart = new Lazy<ILookup<EntityKey, EntityDelta>>(
-            () => messages.SelectMany(message => Fold([message], readFrom)).ToLookup(delta => delta.Entity));
         return
         [
-            .. folds.OrderBy(pair => pair.Key.Kind).ThenBy(pair => pair.Key.Id, StringComparer.Ordinal)
-                .Select(pair => new EntityDelta(pair.Key, pair.Value.Messages, pair.Value.State)
-                {
-                    MadeApart = pair.Value.Messages.Count == 1 ? null : () => apart.Value[pair.Key],
-                }),
+            .. folds.Values.OrderBy(fold => fold.Entity.Kind).ThenBy(fold => fold.Entity.Id, StringComparer.Ordinal),
         ];
     }
 

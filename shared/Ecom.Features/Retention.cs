@@ -16,6 +16,18 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
         .Select(level => level.Item == 0 ? 0 : level.Item + Tiles.LengthMs((TileLevel)level.Index))
         .Append(MembersMs).Max();
 
+    /// <summary>Those of some levels, shortest first, that still keep the tile of an event at an instant.</summary>
+    public ReadOnlySpan<TileLevel> Reaching(ReadOnlySpan<TileLevel> levels, long eventMs, long nowMs)
+    {
+        while (levels is [var level, .. var longer]
+            && Tiles.IndexOf(level, eventMs) < Tiles.IndexOf(level, nowMs - TilesMs[(int)level]))
+        {
+            levels = longer;
+        }
+
+        return levels;
+    }
+
     public static Retention Of(FeatureDefinition definition)
     {
         var tiles = new long[Tiles.LevelCount];

@@ -21,12 +21,12 @@ internal sealed partial class HistoryRebuild(
     LogFills fills,
     Positions positions,
     RebuildPace pace,
+    TimeProvider clock,
     Leases leases,
     ILogger<HistoryRebuild> logger) : RebuildJob(generations, watch, epochs, pace, leases, logger)
 {
-    // What comes together changes each entity once. Redis takes the ids of some thousand messages at most.
-    private const int MessagesAtOnce = 1_000;
-    private const int EventsAtOnce = 10_000;
+    // What comes together changes each entity once. An erasure waits for the groups under way.
+    private const int EventsAtOnce = 20_000;
 
     protected override async Task<long?> CompleteAsync(
         Generation lost, string epoch, CancellationToken cancellation)
@@ -49,7 +49,8 @@ internal sealed partial class HistoryRebuild(
         }
 
         await history.AwaitWritersAsync(cancellation);
-        var expected = await history.CountAsync(cancellation);
+        var (kinds, from) = (online.Set.Events, clock.GetUtcNow() - online.Set.Reach);
+        var expected = await history.CountAsync(kinds, from, cancellation);
 
         // Where it was counts only if no fill has added history since, which may lie before that.
         var mark = $"{fill?.Fill}:";
@@ -58,7 +59,7 @@ internal sealed partial class HistoryRebuild(
             : (0, Guid.Empty);
         var filled = before + await PutInAsync(
             building,
-            history.MessagesAsync(after, cancellation),
+            history.MessagesAsync(kinds, from, after, cancellation),
             (done, last) => progress(new RebuildProgress(before + done, expected, mark + last)),
             cancellation);
 
@@ -104,7 +105,7 @@ internal sealed partial class HistoryRebuild(
         {
             group.Add(message);
             events += message.Events.Count;
-            if (group.Count == MessagesAtOnce || events >= EventsAtOnce)
+            if (events >= EventsAtOnce)
             {
                 yield return [.. group];
                 (group, events) = ([], 0);

@@ -9,6 +9,8 @@ namespace Ecom.FeatureStore.Storage;
 /// <summary>Reads the event history, streamed.</summary>
 internal sealed class EventHistory(NpgsqlDataSource database)
 {
+    private const string IsWanted = "kind = any($1) and (at >= $2 or kind = 'CustomerIdentified')";
+
     /// <summary>Events of some kinds before an instant and not before another, ordered by time, id and line.</summary>
     /// <param name="kinds">The kinds.</param>
     /// <param name="from">First instant that counts; identifications count from the beginning.</param>
@@ -23,14 +25,11 @@ internal sealed class EventHistory(NpgsqlDataSource database)
         var sql = $"""
             select {EventRow.Columns}
             from shop_events
-            where kind = any($1) and (at >= $2 or kind = 'CustomerIdentified') and at < $3
+            where {IsWanted} and at < $3
             order by at, id, line
             """;
 
-        await using var command = database.CreateCommand(sql);
-        command.CommandTimeout = 0;
-        command.Parameters.Add(new() { Value = kinds.Select(kind => kind.ToString()).ToArray() });
-        command.Parameters.Add(new() { Value = from.UtcDateTime, NpgsqlDbType = NpgsqlDbType.TimestampTz });
+        await using var command = CommandFor(sql, kinds, from);
         command.Parameters.Add(new() { Value = before.UtcDateTime, NpgsqlDbType = NpgsqlDbType.TimestampTz });
         await using var row = await command.ExecuteReaderAsync(cancellation);
         while (await row.ReadAsync(cancellation))
@@ -47,11 +46,12 @@ internal sealed class EventHistory(NpgsqlDataSource database)
         await WriterLock.HoldAsync(connection, cancellation);
     }
 
-    /// <summary>How many events there are.</summary>
-    public async Task<long> CountAsync(CancellationToken cancellation)
+    /// <summary>How many events <see cref="MessagesAsync"/> gives in all.</summary>
+    public async Task<long> CountAsync(
+        IEnumerable<ShopEventKind> kinds, DateTimeOffset from, CancellationToken cancellation)
     {
-        return await database.ExecuteScalarAsync<long>(
-            "select count(*) from shop_events", null, cancellation, timeoutSeconds: 0);
+        await using var command = CommandFor($"select count(*) from shop_events where {IsWanted}", kinds, from);
+        return (long)(await command.ExecuteScalarAsync(cancellation))!;
     }
 
     /// <summary>What was recorded since a position, message by message, in no stated order.</summary>
@@ -68,16 +68,17 @@ internal sealed class EventHistory(NpgsqlDataSource database)
     }
 
     /// <summary>History message by message, in the order of their ids.</summary>
+    /// <param name="kinds">The kinds of events.</param>
+    /// <param name="from">First instant that counts; identifications count from the beginning.</param>
     /// <param name="after">The message before the first; an empty id begins.</param>
     /// <param name="cancellation">Ends the stream.</param>
-    public IAsyncEnumerable<RecordedMessage> MessagesAsync(Guid after, CancellationToken cancellation)
+    public IAsyncEnumerable<RecordedMessage> MessagesAsync(
+        IEnumerable<ShopEventKind> kinds, DateTimeOffset from, Guid after, CancellationToken cancellation)
     {
-        var command = database.CreateCommand($"""
-            select {EventRow.Columns}
-            from shop_events
-            where message_id > $1
-            order by message_id, at, id, line
-            """);
+        var command = CommandFor(
+            $"select {EventRow.Columns} from shop_events where {IsWanted} and message_id > $3 order by message_id",
+            kinds,
+            from);
         command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = after });
         return MessageRows.GroupAsync(command, cancellation);
     }
@@ -146,5 +147,14 @@ internal sealed class EventHistory(NpgsqlDataSource database)
 
         return await database.QueryAsync<KindFreshness>(
             Sql, new { Kinds = Enum.GetNames<ShopEventKind>() }, cancellation);
+    }
+
+    private NpgsqlCommand CommandFor(string sql, IEnumerable<ShopEventKind> kinds, DateTimeOffset from)
+    {
+        var command = database.CreateCommand(sql);
+        command.CommandTimeout = 0;
+        command.Parameters.Add(new() { Value = kinds.Select(kind => kind.ToString()).ToArray() });
+        command.Parameters.Add(new() { Value = from.UtcDateTime, NpgsqlDbType = NpgsqlDbType.TimestampTz });
+        return command;
     }
 }

@@ -7,7 +7,7 @@ internal static class EventInsert
 {
     private static readonly string _insert = $"""
         insert into shop_events ({EventRow.Columns})
-        select * from unnest({string.Join(", ", Enumerable.Range(1, EventRow.Stored.Count + 1).Select(i => $"${i}"))})
+        select * from unnest({string.Join(", ", Enumerable.Range(1, EventRow.Stored.Length + 1).Select(i => $"${i}"))})
         on conflict do nothing
         returning id, line
         """;

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Ecom.Features;
 using Npgsql;
 
@@ -9,7 +10,7 @@ internal static class EventRow
     private static readonly string[] _kinds = Enum.GetNames<ShopEventKind>();
 
     /// <summary>The one list of what is stored of an event: reading, inserting and copying follow it.</summary>
-    public static readonly IReadOnlyList<EventColumn> Stored =
+    public static readonly ImmutableArray<EventColumn> Stored =
     [
         EventColumn.Of("id", e => e.Id),
         EventColumn.Of("line", e => e.Line),
@@ -61,9 +62,9 @@ internal static class EventRow
     public static ShopEvent Read(NpgsqlDataReader row)
     {
         var shopEvent = new ShopEvent { Kind = default, Id = default, AtMs = default };
-        foreach (var (place, column) in Stored.Index())
+        for (var place = 0; place < Stored.Length; place++)
         {
-            column.Read(row, place + 1, shopEvent);
+            Stored[place].Read(row, place + 1, shopEvent);
         }
 
         return shopEvent;

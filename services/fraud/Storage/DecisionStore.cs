@@ -239,10 +239,7 @@ internal sealed class DecisionStore
         var epoch = Task.FromResult<string?>(null);
         var read = await store.ReadAsync(all, cancellation, batch => epoch = _epochs.ReadAsync(batch));
         var states = all.Zip(read).ToDictionary();
-
-        // Visitors are read after their customers, and so after the epoch.
-        var seen = states.Values.Any(state => state.AnonymousIds.Count > 0) ? null : await epoch;
-        seen ??= await _epochs.TryReadAsync();
+        var seen = await epoch ?? await _epochs.TryReadAsync();
 
         // After the read: an epoch never comes back, so if it is still that of the generation, nothing was lost before.
         var isIntact = !active.IsLost && seen is not null && active.Epoch == seen;

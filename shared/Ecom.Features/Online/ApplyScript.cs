@@ -10,7 +10,7 @@ namespace Ecom.Features.Online;
 /// <para>
 /// KEYS: state, applied ids. ARGV: count of message ids and the ids, now (ms), then three groups of a count and that
 /// many pairs: fields to add to, fields where the greater text stays, fields where the greater number stays. Answers 1
-/// if all messages were new; 0, changing nothing, if any was applied before. Without ids it is always applied.
+/// if all messages were new; else it changes nothing and answers with the ids that were applied before.
 /// </para>
 /// <para>
 /// A new state is written as it comes. Sums never become Lua numbers: HINCRBY is exact in 64 bits. Texts are compared
@@ -27,14 +27,20 @@ internal sealed class ApplyScript
         local at = ids + 2
         local now = ARGV[ids + 2]
         if ids == 1 then
-          if redis.call('ZADD', KEYS[2], 'NX', now, ARGV[2]) == 0 then return 0 end
+          if redis.call('ZADD', KEYS[2], 'NX', now, ARGV[2]) == 0 then return { ARGV[2] } end
         elseif ids > 1 then
-          local scored = {}
-          for i, score in ipairs(redis.call('ZMSCORE', KEYS[2], unpack(ARGV, 2, ids + 1))) do
-            if score then return 0 end
-            scored[2 * i - 1], scored[2 * i] = now, ARGV[i + 1]
+          local known, scored = {}, {}
+          for first = 2, ids + 1, 1000 do
+            local last = math.min(first + 999, ids + 1)
+            for i, score in ipairs(redis.call('ZMSCORE', KEYS[2], unpack(ARGV, first, last))) do
+              if score then known[#known + 1] = ARGV[first + i - 1] end
+            end
           end
-          redis.call('ZADD', KEYS[2], unpack(scored))
+          if #known > 0 then return known end
+          for i = 1, ids do scored[2 * i - 1], scored[2 * i] = now, ARGV[i + 1] end
+          for first = 1, 2 * ids, 2000 do
+            redis.call('ZADD', KEYS[2], unpack(scored, first, math.min(first + 1999, 2 * ids)))
+          end
         end
 
         local left = redis.call('PTTL', KEYS[1])
@@ -138,19 +144,23 @@ internal sealed class ApplyScript
 
         if left < lifetime - 86400000 then
           redis.call('PEXPIRE', KEYS[1], lifetime)
-          redis.call('PEXPIRE', KEYS[2], lifetime)
+          redis.call('PEXPIRE', KEYS[2], idsLifetime)
           if left ~= -2 then
             redis.call('ZREMRANGEBYSCORE', KEYS[2], '-inf', '(' .. string.format('%.0f', now - kept))
           end
         elseif ids > 0 and redis.call('PTTL', KEYS[2]) == -1 then
-          redis.call('PEXPIRE', KEYS[2], lifetime)
+          redis.call('PEXPIRE', KEYS[2], idsLifetime)
         end
         return 1
         """;
 
+    // Most visitors never return, so their ids go long before their state. Not after a week, since the system may be
+    // switched off for longer with messages under way.
+    private const long LongestIdsLifetimeMs = 35 * TimeSpan.MillisecondsPerDay;
+
     /// <summary>Makes the script of a kind: what its definitions say stands in it.</summary>
     /// <param name="retention">How long fields are kept, by definition: <see cref="Retention.Encode"/>.</param>
-    /// <param name="lifetime">Time to live of both keys.</param>
+    /// <param name="lifetime">Time to live of the state.</param>
     /// <param name="kept">How long ids are kept.</param>
     /// <param name="cap">Most members of a distinct count.</param>
     [SuppressMessage("Security", "CA5350", Justification = "Redis names scripts by their SHA-1.")]
@@ -159,6 +169,7 @@ internal sealed class ApplyScript
         Text = string.Create(CultureInfo.InvariantCulture, $"""
             local spec = '{retention}'
             local lifetime, kept, cap = '{(long)lifetime.TotalMilliseconds}', {(long)kept.TotalMilliseconds}, {cap}
+            local idsLifetime = '{Math.Min((long)lifetime.TotalMilliseconds, LongestIdsLifetimeMs)}'
             {Lua}
             """);
         Hash = SHA1.HashData(Encoding.UTF8.GetBytes(Text));

@@ -17,7 +17,7 @@ namespace Ecom.Features.Online;
 /// within
 /// <see cref="AppliedKept"/> of its first application; after that it would count again, so callers keep an inbox of
 /// their own and rebuild a generation when in doubt. Keys expire when nothing was added for the longest window of
-/// their kind and seven days.
+/// their kind and seven days; ids after 35 days at the latest.
 /// </para>
 /// <para>Thread-safe. Each call is one span, and most are one pipelined round trip (two with anonymous ids).</para>
 /// </remarks>
@@ -98,7 +98,7 @@ public sealed class RedisFeatureStore(
     /// <remarks>A customer's state includes those of its anonymous ids; they stay apart in Redis.</remarks>
     /// <param name="entities">The entities.</param>
     /// <param name="cancellation">Checked before the round trip.</param>
-    /// <param name="also">Adds what else is asked in the same round trip, after the states.</param>
+    /// <param name="also">Adds what else is asked to each round trip, after the states.</param>
     public async Task<IReadOnlyList<EntityState>> ReadAsync(
         IReadOnlyList<EntityKey> entities, CancellationToken cancellation, Action<IBatch>? also = null)
     {
@@ -111,7 +111,7 @@ public sealed class RedisFeatureStore(
             .ToArray();
         if (visitors.Length > 0)
         {
-            var read = await ReadStoredAsync([.. visitors.Select(pair => pair.Item2)]);
+            var read = await ReadStoredAsync([.. visitors.Select(pair => pair.Item2)], also);
             foreach (var ((customer, _), visitor) in visitors.Zip(read))
             {
                 customer.Merge(visitor);
@@ -169,7 +169,7 @@ public sealed class RedisFeatureStore(
     }
 
     // All messages of an entity in one script, all entities in one round trip. Returns how many messages were new.
-    // What needs another round trip, as most do after a crash, is added to the list.
+    // What needs another round trip is added to the list.
     private async Task<int> ApplyTogetherAsync(EntityDelta[] deltas, List<EntityDelta> again)
     {
         var batch = (deltas.Length > MostBesideReads && bulk is not null ? bulk() : database).CreateBatch();
@@ -187,15 +187,17 @@ public sealed class RedisFeatureStore(
             if (lacksScript && !loaded.Add(delta.Entity.Kind))
             {
                 again.Add(delta);
+                continue;
             }
-            else if ((long)await (lacksScript ? LoadAndApplyAsync(delta) : answer) == 1)
+
+            var result = await (lacksScript ? LoadAndApplyAsync(delta) : answer);
+            if (result.Resp2Type == ResultType.Integer)
             {
                 applied += delta.MessageIds.Count;
             }
-            else if (delta.MessageIds.Count > 1)
+            else if (result.Length < delta.MessageIds.Count)
             {
-                // Some of its messages are in already.
-                again.AddRange(delta.Apart());
+                again.Add(delta.Without(((byte[][])result!).Select(id => new Guid(id)).ToHashSet()));
             }
         }
 
@@ -239,9 +241,7 @@ public sealed class RedisFeatureStore(
     private RedisValue[] Arguments(EntityDelta delta)
     {
         StateField[] fields = [.. StateCodec.Fields(delta.Partial)];
-
-        // Only sums change when they are applied twice.
-        var ids = Array.Exists(fields, field => field.Merge == FieldMerge.Add) ? delta.MessageIds : [];
+        var ids = delta.CountedIds;
         var arguments = new RedisValue[2 + ids.Count + _merges.Length + (2 * fields.Length)];
         var at = 0;
         arguments[at++] = ids.Count;

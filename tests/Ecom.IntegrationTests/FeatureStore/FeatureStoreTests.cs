@@ -95,7 +95,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
         Assert.Equal(6 + 9, expected.Count);
         foreach (var (entity, state) in expected)
         {
-            Assert.Equal(state.Fields(), (await online.ReadStoredAsync(entity, default)).Fields());
+            StoredStates.AssertEqual(state, await online.ReadStoredAsync(entity, default));
         }
     }
 

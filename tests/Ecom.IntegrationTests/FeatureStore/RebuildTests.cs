@@ -129,7 +129,7 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
         foreach (var (entity, state) in _expected)
         {
             Assert.True(state.Fields().Count > 5);
-            Assert.Equal(state.Fields(), (await generation.ReadStoredAsync(entity, default)).Fields());
+            StoredStates.AssertEqual(state, await generation.ReadStoredAsync(entity, default));
         }
     }
 }

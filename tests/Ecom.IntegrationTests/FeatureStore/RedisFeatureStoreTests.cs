@@ -135,6 +135,33 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
+    public async Task Ten_thousand_messages_of_one_entity_count_once_each()
+    {
+        var random = new Random(1);
+        var messages = Enumerable.Range(1, 10_000).Select(number => Received(random, [Order(number)])).ToArray();
+        await _store.ApplyAsync(_set.Fold([messages[999], messages[1_000], messages[^1]]), default);
+
+        Assert.Equal(2 * 9_997, await _store.ApplyAsync(_set.Fold(messages), default));
+        Assert.Equal(0, await _store.ApplyAsync(_set.Fold(messages), default));
+
+        Assert.Equal(10_000, await ReadAsync("customer_orders_1d"));
+    }
+
+    [Fact]
+    public async Task A_message_that_counts_nothing_is_not_lost_beside_one_that_came_before()
+    {
+        var (random, customer) = (new Random(1), new EntityKey(EntityKind.Customer, "c1"));
+        var order = Received(random, [Order(1)]);
+        var link = Received(random, [Order(2) with { Kind = ShopEventKind.CustomerIdentified, Anonymous = "a1" }]);
+        await _store.ApplyAsync(_set.Fold([order]), default);
+
+        await _store.ApplyAsync(_set.Fold([order, link]), default);
+
+        Assert.Equal(1, await ReadAsync("customer_orders_1d"));
+        Assert.Equal(["a1"], (await _store.ReadStoredAsync(customer, default)).AnonymousIds);
+    }
+
+    [Fact]
     public async Task An_id_is_known_for_seven_days_of_application_and_what_comes_again_later_is_left_to_the_inbox()
     {
         var clock = new SetClock(_start);
@@ -204,15 +231,15 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     }
 
     [Fact]
-    public async Task Both_keys_of_an_entity_expire_after_the_longest_window_and_a_week()
+    public async Task A_state_expires_a_week_after_its_longest_window_and_its_ids_after_five_weeks()
     {
         await _store.ApplyAsync(Message(new Random(5), [Order(1)]), default);
         var key = _store.KeyOf(new EntityKey(EntityKind.Customer, "c1"));
 
-        foreach (var each in new[] { key, key + ":applied" })
+        foreach (var (each, days) in new[] { (key, 372), (key + ":applied", 35) })
         {
             var left = await _redis.GetDatabase().KeyTimeToLiveAsync(each);
-            Assert.InRange(left!.Value, TimeSpan.FromDays(371.9), TimeSpan.FromDays(372));
+            Assert.InRange(left!.Value.TotalDays, days - 0.1, days);
         }
     }
 
@@ -232,7 +259,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         await _store.ApplyAsync([.. counted, .. counted], default);
 
         Assert.Equal(1, await ReadAsync("customer_orders_1d"));
-        Assert.InRange((await _redis.GetDatabase().KeyTimeToLiveAsync(ids))!.Value.TotalDays, 371.9, 372);
+        Assert.InRange((await _redis.GetDatabase().KeyTimeToLiveAsync(ids))!.Value.TotalDays, 34.9, 35);
     }
 
     [Fact]

@@ -130,7 +130,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
         var active = StatesIn(redis);
         foreach (var (entity, state) in _expected)
         {
-            Assert.Equal(state.Fields(), (await active.ReadStoredAsync(entity, default)).Fields());
+            StoredStates.AssertEqual(state, await active.ReadStoredAsync(entity, default));
         }
 
         return active.Generation;

@@ -20,18 +20,19 @@ public sealed class ReplicaTests(Backends backends) : IClassFixture<Backends>
     public async Task Two_replicas_of_each_service_leave_what_one_leaves()
     {
         var messages = ShopDay.Of(TimeProvider.System.GetUtcNow());
+        var later = TimeProvider.System.GetUtcNow().AddMinutes(30);
         IReadOnlyList<string> expected;
         await using (var single = await RunningShop.StartAsync(backends, replicas: 1))
         {
             await PublishAsync(single);
-            expected = await single.EffectsAsync();
+            expected = await single.EffectsAsync(later);
         }
 
         await using var twin = await RunningShop.StartAsync(backends, replicas: 2);
         await PublishAsync(twin);
 
         AssertHoldsEverything(expected);
-        Assert.Equal(expected, await twin.EffectsAsync());
+        Assert.Equal(expected, await twin.EffectsAsync(later));
         Assert.All(twin.Work, replica => Assert.True(replica.Consumed > 0, $"an idle replica of {replica.Schema}"));
         AssertTagged(await twin.KeysAsync());
 

@@ -8,6 +8,7 @@ using Ecom.Features.Online;
 using Ecom.Forecasting;
 using Ecom.Fraud;
 using Ecom.Features.Payments;
+using Ecom.IntegrationTests.FeatureStore;
 using Ecom.Profiling;
 using Ecom.Recommendation;
 using Ecom.Testing;
@@ -111,7 +112,8 @@ internal sealed class RunningShop : IAsyncDisposable
             work => work.Sum(one => one.Consumed) >= messages);
 
     /// <summary>All that the events did: rows of the services, feature states in Redis; in a fixed order.</summary>
-    public async Task<IReadOnlyList<string>> EffectsAsync()
+    /// <param name="readFrom">An instant after all writes: older tiles depend on when they were written.</param>
+    public async Task<IReadOnlyList<string>> EffectsAsync(DateTimeOffset readFrom)
     {
         var effects = new List<string>();
         foreach (var (schema, sql) in _effects)
@@ -121,13 +123,14 @@ internal sealed class RunningShop : IAsyncDisposable
         }
 
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis);
-        effects.AddRange(await StatesAsync(redis, "feature-store", ShopFeatures.Set));
-        effects.AddRange(await StatesAsync(redis, "fraud", FraudFeatures.Set));
+        effects.AddRange(await StatesAsync(redis, "feature-store", ShopFeatures.Set, readFrom));
+        effects.AddRange(await StatesAsync(redis, "fraud", FraudFeatures.Set, DateTimeOffset.UnixEpoch));
         return [.. effects.Order(StringComparer.Ordinal)];
     }
 
     // As a read sees them: Redis itself drops tiles that no read can reach only when it next adds.
-    private async Task<IEnumerable<string>> StatesAsync(ConnectionMultiplexer redis, string prefix, FeatureSet set)
+    private async Task<IEnumerable<string>> StatesAsync(
+        ConnectionMultiplexer redis, string prefix, FeatureSet set, DateTimeOffset readFrom)
     {
         var head = $"{prefix}:g1:{{";
         var store = new RedisFeatureStore(redis.GetDatabase(), set, prefix, 1, TimeProvider.System);
@@ -136,7 +139,7 @@ internal sealed class RunningShop : IAsyncDisposable
             .Select(key => key[head.Length..^1].Split(':', 2))
             .Select(parts => new EntityKey(Enum.Parse<EntityKind>(parts[0], ignoreCase: true), parts[1]));
         var states = await Task.WhenAll(entities.Select(async entity =>
-            (entity, Fields: (await store.ReadStoredAsync(entity, default)).Fields())));
+            (entity, Fields: StoredStates.FieldsFrom(await store.ReadStoredAsync(entity, default), readFrom))));
         return states.SelectMany(state => state.Fields.Select(field =>
             $"{prefix}: {state.entity.Kind} {state.entity.Id} {field.Key} {field.Value}"));
     }

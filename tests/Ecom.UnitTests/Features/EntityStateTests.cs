@@ -159,15 +159,18 @@ public sealed class EntityStateTests
             .Sample(given =>
             {
                 var deltas = given.messages
-                    .Select((events, i) => new EntityDelta(
-                        new EntityKey(EntityKind.Customer, "c1"), [new Guid(i, 0, 0, new byte[8])],
-                        Given.StateOf(_set, events)))
+                    .Select((events, i) =>
+                    {
+                        var delta = new EntityDelta(_set, new EntityKey(EntityKind.Customer, "c1"), readFromMs: null);
+                        Array.ForEach(events, one => delta.Add(new Guid(i, 0, 0, new byte[8]), one));
+                        return delta;
+                    })
                     .ToArray();
                 var shuffled = new EntityState(_set, EntityKind.Customer);
                 var applied = given.order.Sum(i => shuffled.Apply(deltas[i]));
                 var straight = Given.StateOf(_set, [.. given.messages.SelectMany(events => events)]);
 
-                Assert.Equal(deltas.Length, applied);
+                Assert.Equal(given.messages.Count(events => events.Length > 0), applied);
                 Assert.Equal(straight.Fields(), shuffled.Fields());
             });
 

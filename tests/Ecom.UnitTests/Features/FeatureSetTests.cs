@@ -144,7 +144,7 @@ public sealed class FeatureSetTests
     }
 
     [Fact]
-    public void Messages_that_may_be_in_already_are_told_apart_once_for_all_entities()
+    public void A_delta_without_some_of_its_messages_equals_that_of_the_others()
     {
         KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] messages =
         [
@@ -154,8 +154,54 @@ public sealed class FeatureSetTests
 
         var delta = Assert.Single(Given.EverySort().Fold(messages));
 
-        Assert.Equal(
-            messages.Select(message => message.Key), delta.Apart().Select(one => Assert.Single(one.MessageIds)));
-        Assert.Same(delta.Apart().First(), delta.Apart().First());
+        var rest = delta.Without(new HashSet<Guid> { messages[1].Key });
+
+        Assert.Equal([messages[0].Key, messages[2].Key], rest.CountedIds);
+        Assert.Equal(Given.EverySort().Fold([messages[0], messages[2]])[0].Partial.Fields(), rest.Partial.Fields());
+    }
+
+    [Theory]
+    [InlineData(0, 3)]
+    [InlineData(3, 2)]
+    [InlineData(72, 1)]
+    [InlineData(40 * 24, 0)]
+    public void An_old_event_leaves_only_the_tiles_that_can_still_be_read(int hours, int tiles)
+    {
+        var set = new FeatureSet(
+        [
+            _sound with { Windows = [TimeSpan.FromHours(1), TimeSpan.FromDays(1), TimeSpan.FromDays(30)] },
+            _sound with { Name = "other", Events = [ShopEventKind.OrderRefunded], Windows = [Tiles.LongestWindow] },
+        ]);
+        var at = Given.Noon.AddHours(-hours);
+
+        var delta = Assert.Single(set.Fold([new(Guid.NewGuid(), [Given.Order(at)])], readFrom: Given.Noon));
+
+        Assert.Equal(tiles, delta.Partial.Fields().Keys.Count(field => field != StateCodec.NewestField));
+        Assert.Equal(tiles > 0, delta.CountedIds.Count > 0);
+        Assert.Equal(at, delta.Partial.NewestAt);
+    }
+
+    [Theory]
+    [InlineData(Tiling.Plain)]
+    [InlineData(Tiling.Graded)]
+    public void Leaving_old_tiles_out_changes_no_value_and_no_comparison(Tiling tiling)
+    {
+        TimeSpan[] windows = [TimeSpan.FromMinutes(10), TimeSpan.FromDays(2), TimeSpan.FromDays(30), new(90, 0, 0, 0)];
+        var set = new FeatureSet(Enumerable.Range(1, windows.Length).SelectMany(count => Given.EverySort().Definitions
+            .Select(one => one with { Name = $"{one.Name}{count}", Tiling = tiling, Windows = windows[..count] })));
+        for (var minutes = 1.0; minutes < 150 * 24 * 60; minutes *= 1.02)
+        {
+            var order = Given.Order(Given.Noon.AddMinutes(-minutes), 7, "d1");
+            var whole = Given.StateOf(set, order);
+
+            var lean = set.Fold([new(Guid.NewGuid(), [order])], readFrom: Given.Noon) is [var delta]
+                ? delta.Partial
+                : Given.StateOf(set);
+
+            Assert.Equal(whole.Read(Given.Noon), lean.Read(Given.Noon));
+            whole.AgeTo(Given.Noon);
+            lean.AgeTo(Given.Noon);
+            Assert.Equal(whole.Fields(), lean.Fields());
+        }
     }
 }
