@@ -5,6 +5,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Ingestion.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 
 namespace Ecom.Ingestion.Endpoints;
@@ -21,6 +22,9 @@ internal static class LogEndpoints
         typeof(PaymentDisputed), typeof(ProductChanged), typeof(CustomerIdentified),
     }.ToDictionary(type => type.Name, type => type.FullName!);
 
+    private static readonly string[] _interactions = Enum.GetNames<InteractionKind>();
+    private static readonly string[] _kinds = [.. _types.Keys, .. _interactions];
+
     public static void MapLog(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/log", GetLog).WithName(nameof(GetLog)).RequireScope(Scopes.Read).WithTags("Log")
             .WithSummary("Bus messages as they were sent: same ids, same content, same grouping; page by cursor.")
@@ -28,16 +32,20 @@ internal static class LogEndpoints
                 "limit counts events (101 to 10,000). A page holds whole messages. next is the cursor for the next "
                 + "page; caughtUp is false while committed events lie behind it: a page can be empty and not caught up "
                 + "while an older transaction is open, so wait a moment before asking again. Events of the shop's own "
-                + "come only with customEvents=true.")
+                + "come only with customEvents=true. kinds=OrderPlaced,ProductViewed leaves out other kinds, and "
+                + "anonymousInteractions=false interactions without a customer; a message then holds only the rest of "
+                + "its events. limit, and events in the answer, include what is left out.")
             .ProducesProblem(StatusCodes.Status400BadRequest);
 
     private static async Task GetLog(
         HttpContext context,
         LogReader log,
         string? after,
+        string? kinds,
         CancellationToken cancellation,
         int limit = 2_000,
-        bool customEvents = false)
+        bool customEvents = false,
+        bool anonymousInteractions = true)
     {
         if (!LogCursor.TryParse(after, out var cursor))
         {
@@ -48,8 +56,18 @@ internal static class LogEndpoints
             return;
         }
 
+        var wanted = kinds?.Split(',', StringSplitOptions.TrimEntries) ?? _kinds;
+        if (wanted.Except(_kinds).Any())
+        {
+            await Refusals.Field("kinds", $"Must be some of {string.Join(", ", _kinds)}.").ExecuteAsync(context);
+            return;
+        }
+
+        // Whoever reads the log may stop at a message that it does not know: so it asks for those that came later.
+        string[] without = customEvents ? [.. _kinds.Except(wanted)] : [.. _kinds.Except(wanted), nameof(CustomEvent)];
+        var filter = new LogFilter(without, anonymousInteractions ? without : [.. without.Union(_interactions)]);
         var most = Math.Clamp(limit, LargestMessage + 1, MostEvents);
-        var rows = await log.ReadAsync(cursor, most, cancellation);
+        var rows = await log.ReadAsync(cursor, most, cancellation, filter);
         var isFull = rows.Count == most;
         if (isFull)
         {
@@ -62,13 +80,11 @@ internal static class LogEndpoints
         var caughtUp = !isFull && !await log.HasMoreAsync(next, cancellation);
         context.Response.ContentType = "application/json";
         await using var writer = new Utf8JsonWriter(context.Response.BodyWriter);
-        Write(writer, rows, next, caughtUp, customEvents);
+        Write(writer, rows, next, caughtUp);
         await writer.FlushAsync(cancellation);
     }
 
-    // Whoever reads the log may stop at a message that it does not know: so it asks for those that came later.
-    private static void Write(
-        Utf8JsonWriter writer, List<LogRow> rows, LogCursor next, bool caughtUp, bool customEvents)
+    private static void Write(Utf8JsonWriter writer, List<LogRow> rows, LogCursor next, bool caughtUp)
     {
         writer.WriteStartObject();
         writer.WriteStartArray("messages");
@@ -80,7 +96,7 @@ internal static class LogEndpoints
                 end++;
             }
 
-            if (customEvents || rows[i].Kind != nameof(CustomEvent))
+            if (rows.FindIndex(i, end - i, row => row.Body is not null) >= 0)
             {
                 WriteMessage(writer, rows, i, end);
             }
@@ -97,6 +113,7 @@ internal static class LogEndpoints
         }
 
         writer.WriteEndArray();
+        writer.WriteNumber("events", rows.Count);
         writer.WriteString("next", next.ToString());
         writer.WriteBoolean("caughtUp", caughtUp);
         writer.WriteEndObject();
@@ -107,7 +124,7 @@ internal static class LogEndpoints
         if (_types.TryGetValue(rows[start].Kind, out var type))
         {
             StartMessage(writer, rows[start].BusMessageId, type);
-            writer.WriteRawValue(rows[start].Body, skipInputValidation: true);
+            writer.WriteRawValue(rows[start].Body!, skipInputValidation: true);
         }
         else
         {
@@ -120,7 +137,10 @@ internal static class LogEndpoints
             writer.WriteStartArray(isCustom ? "events" : "interactions");
             for (var i = start; i < end; i++)
             {
-                writer.WriteRawValue(rows[i].Body, skipInputValidation: true);
+                if (rows[i].Body is { } body)
+                {
+                    writer.WriteRawValue(body, skipInputValidation: true);
+                }
             }
 
             writer.WriteEndArray();

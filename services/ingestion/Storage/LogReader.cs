@@ -17,10 +17,15 @@ internal sealed class LogReader(NpgsqlDataSource database)
     private const string InOrder = "order by events.transaction_id, events.position";
 
     /// <summary>Rows after a cursor, at most <paramref name="limit"/>.</summary>
-    public async Task<List<LogRow>> ReadAsync(LogCursor after, int limit, CancellationToken cancellation)
+    /// <remarks>What a filter leaves out comes without a body, so a page reads no more than its limit.</remarks>
+    public async Task<List<LogRow>> ReadAsync(
+        LogCursor after, int limit, CancellationToken cancellation, LogFilter? filter = null)
     {
         const string Sql = $"""
-            select transaction_id::text::bigint, position, kind, bus_message_id, body, link_message_id, link_body
+            select transaction_id::text::bigint, position, kind, bus_message_id, link_message_id,
+                case when kind <> all(case when customer_id is null then @WithoutAnonymous else @Without end)
+                    then body end as body,
+                case when 'CustomerIdentified' <> all(@Without) then link_body end as link_body
             from events
             where {After} and transaction_id < (select log_transaction(pg_snapshot_xmin(pg_current_snapshot())))
             {InOrder}
@@ -28,8 +33,11 @@ internal sealed class LogReader(NpgsqlDataSource database)
             """;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
+        filter ??= new LogFilter([], []);
         return await connection.QueryLogAsync<LogRow>(
-            Sql, new { after.TransactionId, after.Position, limit }, cancellation);
+            Sql,
+            new { after.TransactionId, after.Position, limit, filter.Without, filter.WithoutAnonymous },
+            cancellation);
     }
 
     /// <summary>
@@ -45,6 +53,11 @@ internal sealed class LogReader(NpgsqlDataSource database)
     }
 }
 
+/// <summary>What a reader of the log does not want.</summary>
+/// <param name="Without">Kinds that are left out of customers' events.</param>
+/// <param name="WithoutAnonymous">Kinds that are left out of all other events.</param>
+internal sealed record LogFilter(string[] Without, string[] WithoutAnonymous);
+
 /// <summary>A row of the raw log as it is given out again.</summary>
 internal sealed record LogRow
 {
@@ -58,8 +71,8 @@ internal sealed record LogRow
 
     public required Guid BusMessageId { get; init; }
 
-    /// <summary>The contract message as JSON, or one interaction of it.</summary>
-    public required string Body { get; init; }
+    /// <summary>The contract message as JSON, or one interaction of it; null if it is left out.</summary>
+    public required string? Body { get; init; }
 
     public required Guid? LinkMessageId { get; init; }
 

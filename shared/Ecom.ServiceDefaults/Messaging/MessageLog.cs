@@ -11,16 +11,16 @@ namespace Ecom.ServiceDefaults.Messaging;
 /// <param name="http">Has the address of the service.</param>
 public sealed class MessageLog(HttpClient http)
 {
-    private const int EventsAtOnce = 2_000;
-
     /// <summary>The page behind a cursor.</summary>
     /// <param name="cursor">What the page before named as the next; null begins.</param>
     /// <param name="cancellation">Ends the request.</param>
+    /// <param name="query">Size and filters of the page; by default 2,000 events of all kinds.</param>
     /// <exception cref="HttpRequestException">The service cannot be reached, or refuses.</exception>
-    public async Task<LogPage> ReadAsync(string? cursor, CancellationToken cancellation)
+    public async Task<LogPage> ReadAsync(
+        string? cursor, CancellationToken cancellation, string query = "limit=2000&customEvents=true")
     {
         var after = cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(cursor)}";
-        var page = $"v1/log?limit={EventsAtOnce}&customEvents=true{after}";
+        var page = $"v1/log?{query}{after}";
         return await http.GetFromJsonAsync<LogPage>(page, cancellation)
             ?? throw new InvalidOperationException("The log answered with nothing.");
     }
@@ -31,6 +31,9 @@ public sealed record LogPage
 {
     /// <summary>In the order of the log.</summary>
     public required IReadOnlyList<LogMessage> Messages { get; init; }
+
+    /// <summary>How many events of the log it covers, including those that a filter left out.</summary>
+    public int Events { get; init; }
 
     /// <summary>Cursor of the next page.</summary>
     public required string Next { get; init; }
