@@ -28,11 +28,16 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
         "ecom.jobs.duration", "s", "What a job did at one of its looks, if only to find nothing.");
 
     private Lease? _lease;
+    private Task<bool>? _tick;
+    private volatile TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>
     /// Does what is due, resumable: it can be cancelled at any time and is called again at the next interval.
     /// </summary>
     protected abstract Task RunAsync(CancellationToken cancellation);
+
+    /// <summary>Makes the job look now, or right after the look that is under way.</summary>
+    protected void Wake() => _woken.TrySetResult();
 
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -63,9 +68,24 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
                 }
             }
         }
-        while (await ticks.WaitAsync(stoppingToken));
+        while (await WaitAsync(ticks, stoppingToken));
 
         await GiveBackAsync();
+    }
+
+    private async Task<bool> WaitAsync(SharedTicks ticks, CancellationToken stopping)
+    {
+        _tick ??= ticks.WaitAsync(stopping);
+        if (await Task.WhenAny(_tick, _woken.Task) == _tick)
+        {
+            _tick = null;
+        }
+        else
+        {
+            _woken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        }
+
+        return !stopping.IsCancellationRequested;
     }
 
     // A job that finds nothing to do has no span: one is made for the failure, and gives the log line its trace.

@@ -21,6 +21,9 @@ public sealed partial class GenerationWatch(
     private static readonly Counter<long> _losses = _meter.CreateCounter<long>(
         "ecom.redis.losses", "{loss}", "Times that online state in Redis was lost and had to be rebuilt.");
 
+    /// <summary>Raised on the replica that notices a loss.</summary>
+    internal event Action? Lost;
+
     /// <summary>Version of the definitions that the service has.</summary>
     public string Definitions => definitions;
 
@@ -55,6 +58,7 @@ public sealed partial class GenerationWatch(
         {
             _losses.Add(1);
             LogLost(generations.Active.Number);
+            Lost?.Invoke();
         }
     }
 

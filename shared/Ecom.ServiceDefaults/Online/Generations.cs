@@ -115,6 +115,19 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         new { generation },
         cancellation);
 
+    /// <summary>Gives up a generation that is building, and begins an empty one like it.</summary>
+    public Task ReplaceAsync(int generation, CancellationToken cancellation) => ExecuteAsync(
+        """
+        with old as (
+            update generations set state = 'retired', changed_at = now()
+            where generation = @generation and state = 'building'
+            returning *)
+        insert into generations (generation, state, definitions, epoch, verify)
+        select generation + 1, 'building', definitions, epoch, verify from old
+        """,
+        new { generation },
+        cancellation);
+
     /// <summary>
     /// Notes that the active generation lacks something that no life of Redis had: answers are degraded until it is
     /// replaced.

@@ -28,7 +28,17 @@ public abstract partial class RebuildJob(
     /// </summary>
     public static readonly TimeSpan Delay = TimeSpan.FromSeconds(4);
 
+    // Message ids, which keep what comes both ways from counting twice, are kept for seven days.
+    private static readonly TimeSpan _longest = TimeSpan.FromDays(6);
+
     private readonly ILogger _logger = logger;
+
+    /// <inheritdoc />
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        watch.Lost += Wake;
+        return base.StartAsync(cancellationToken);
+    }
 
     /// <summary>
     /// Puts what was recorded lately into a generation that came back without its last moments, in place.
@@ -121,6 +131,14 @@ public abstract partial class RebuildJob(
                 + "them. If none runs, restart this one.");
         }
 
+        // Its age starts again with every restart of Redis; its ids do not.
+        if (building.ChangedAt.AddSeconds(building.AgeSeconds) - building.CreatedAt > _longest)
+        {
+            await generations.ReplaceAsync(building.Number, cancellation);
+            LogTooOld(_logger, building.Number);
+            return;
+        }
+
         var began = Stopwatch.GetTimestamp();
         var noted = Stopwatch.GetTimestamp();
         var filled = await FillAsync(building, ProgressAsync, cancellation);
@@ -154,6 +172,10 @@ public abstract partial class RebuildJob(
             return await generations.AdvanceAsync(building, progress, cancellation);
         }
     }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning, Message = "Generation {Generation} was begun too long ago to resume: starting again")]
+    private static partial void LogTooOld(ILogger logger, int generation);
 
     [LoggerMessage(
         Level = LogLevel.Information,

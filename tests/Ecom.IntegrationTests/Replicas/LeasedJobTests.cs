@@ -17,13 +17,7 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
     public async Task A_job_runs_on_one_replica_and_moves_when_it_stops()
     {
         var log = new JobLog();
-        var configuration = new Dictionary<string, string?>
-        {
-            ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("profiling")).ConnectionString,
-            ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
-            ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
-            ["Services:Training"] = AbsentService.Address,
-        };
+        var configuration = await ConfigureAsync();
         var hosts = new List<ServiceHost> { await StartAsync(), await StartAsync() };
         await Eventually.BeTrueAsync(() => Task.FromResult(!log.Owners.IsEmpty));
         await Task.Delay(TimeSpan.FromSeconds(1));
@@ -45,6 +39,50 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
             },
             app => app.MapProfiling(),
             configuration);
+    }
+
+    [Fact]
+    public async Task A_job_that_is_woken_looks_once_without_waiting_for_its_interval()
+    {
+        await using var host = await ServiceHost.StartAsync(
+            builder =>
+            {
+                builder.AddProfiling();
+                builder.Services.AddHosted<WakingJob>();
+            },
+            app => app.MapProfiling(),
+            await ConfigureAsync());
+        var job = host.Services.GetRequiredService<WakingJob>();
+
+        await Eventually.BeTrueAsync(() => Task.FromResult(job.Looks >= 3));
+        await Task.Delay(TimeSpan.FromMilliseconds(300));
+
+        Assert.Equal(3, job.Looks);
+    }
+
+    private async Task<Dictionary<string, string?>> ConfigureAsync() => new()
+    {
+        ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("profiling")).ConnectionString,
+        ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
+        ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+        ["Services:Training"] = AbsentService.Address,
+    };
+
+    /// <summary>Is woken during its first two looks.</summary>
+    private sealed class WakingJob(Leases leases, ILogger<WakingJob> logger)
+        : LeasedJob("waking", TimeSpan.FromDays(1), leases, logger)
+    {
+        public int Looks { get; private set; }
+
+        protected override Task RunAsync(CancellationToken cancellation)
+        {
+            if (++Looks < 3)
+            {
+                Wake();
+            }
+
+            return Task.CompletedTask;
+        }
     }
 
     /// <summary>Who ran, and how many at once.</summary>
