@@ -34,10 +34,7 @@ internal sealed class StateRebuild(
     ILogger<StateRebuild> logger) : RebuildJob(generations, watch, epochs, pace, leases, logger)
 {
     private const int PaymentsAtOnce = 1_000;
-
-    // What a rebuild has reached: a payment, and when all are in, a place in the log.
-    private const string PaymentMark = "payment:";
-    private const string LogMark = "log:";
+    private const int EventsAtOnce = 10_000;
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500);
 
     protected override async Task<long?> CompleteAsync(
@@ -54,22 +51,26 @@ internal sealed class StateRebuild(
         Generation building, Func<RebuildProgress, Task<bool>> progress, CancellationToken cancellation)
     {
         // Made only when needed: without a rebuild the address of ingestion need not be known.
-        var log = services.GetRequiredService<MessageLog>();
-        var inLog = building.Reached is { } reached && reached.StartsWith(LogMark, StringComparison.Ordinal);
-        var first = await log.ReadAsync(inLog ? building.Reached![LogMark.Length..] : null, cancellation);
+        var events = await services.GetRequiredService<LogLength>().EstimateAsync(cancellation);
         await generation.AwaitWritersAsync(cancellation);
+        var payments = await ledger.CountAsync(cancellation);
         var store = online.InGeneration(building.Number);
-        var expected = await ledger.CountAsync(cancellation)
-            + await services.GetRequiredService<LogLength>().EstimateAsync(cancellation);
-        var filled = inLog ? building.Done : await FillPaymentsAsync(store, building, expected, progress, cancellation);
-        return filled is { } payments
-            ? payments + await FillFromLogAsync(
-                store,
-                log,
-                first,
-                (done, next) => progress(new RebuildProgress(payments + done, expected, LogMark + next)),
-                cancellation)
-            : null;
+        var from = RebuildPlace.Parse(building.Reached);
+        var before = from.Payments + from.Events;
+        return before + await PutInAsync(
+            StepsAsync(from, payments, events, cancellation),
+            async step =>
+            {
+                if (step.Page is not { } page)
+                {
+                    return await generation.FillAsync(store, DeltasOf, step.PaymentIds, cancellation);
+                }
+
+                await writer.FillAsync(store, page.Messages.Select(Read), cancellation);
+                return page.Events;
+            },
+            (done, step) => progress(new RebuildProgress(before + done, payments + events, step.Reached.Encode())),
+            cancellation);
     }
 
     protected override async Task<(int Compared, int Differing)> CompareAsync(
@@ -79,54 +80,43 @@ internal sealed class StateRebuild(
         return (compared, differing.Count);
     }
 
-    private async Task<long?> FillPaymentsAsync(
-        RedisFeatureStore store,
-        Generation building,
-        long expected,
-        Func<RebuildProgress, Task<bool>> progress,
-        CancellationToken cancellation)
+    private async IAsyncEnumerable<Step> StepsAsync(
+        RebuildPlace place, long payments, long events, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        var before = building.Reached is null ? 0 : building.Done;
-        return before + await PutInAsync(
-            ledger.RangesAsync(building.Reached?[PaymentMark.Length..] ?? "", PaymentsAtOnce, cancellation),
-            range => generation.FillAsync(store, DeltasOf, range, cancellation),
-            (done, range) => progress(new RebuildProgress(before + done, expected, PaymentMark + range.Last)),
-            cancellation);
-    }
-
-    private Task<long?> FillFromLogAsync(
-        RedisFeatureStore store,
-        MessageLog log,
-        LogPage first,
-        Func<long, string, Task<bool>> progress,
-        CancellationToken cancellation) =>
-        PutInAsync(
-            PagesAsync(log, first, cancellation),
-            async page =>
-            {
-                await writer.FillAsync(store, page.Messages.Select(Read), cancellation);
-                return LogLength.Of(page);
-            },
-            (done, page) => progress(done, page.Next),
-            cancellation);
-
-    private static async IAsyncEnumerable<LogPage> PagesAsync(
-        MessageLog log, LogPage first, [EnumeratorCancellation] CancellationToken cancellation)
-    {
-        // The first page was read before the writers were waited for: it cannot be the last word.
-        for (var page = first; ; page = await log.ReadAsync(page.Next, cancellation))
+        var (log, query) = (services.GetRequiredService<MessageLog>(), QueryOf(writer.Set));
+        var isCaughtUp = false;
+        while (place.Payment is not null || !isCaughtUp)
         {
-            yield return page;
-            if (page.CaughtUp && !ReferenceEquals(page, first))
+            if (place.Payment is { } last && (isCaughtUp || place.PaymentsLag(payments, events)))
             {
-                yield break;
+                var next = await ledger.ListAfterAsync(last, PaymentsAtOnce, cancellation);
+                var end = next.Count < PaymentsAtOnce ? null : next[^1];
+                place = place with { Payment = end, Payments = place.Payments + next.Count };
+                yield return new Step(place, [.. next.Select(key => key.PaymentId)], Page: null);
+                continue;
             }
 
-            if (page.Messages.Count == 0)
+            var page = await log.ReadAsync(place.Cursor, cancellation, query);
+            place = place with { Cursor = page.Next, Events = place.Events + page.Events };
+            isCaughtUp = page.CaughtUp;
+            yield return new Step(place, [], page);
+            if (page is { Events: 0, Messages: [], CaughtUp: false })
             {
                 await Task.Delay(_pause, cancellation);
             }
         }
+    }
+
+    // Most of the log adds nothing here, and parsing it would take most of the time.
+    private static string QueryOf(FeatureSet set)
+    {
+        string[] kinds =
+        [
+            nameof(OrderPlaced), nameof(OrderRefunded), nameof(CustomerIdentified),
+            .. set.Events.Select(kind => kind.ToString()).Intersect(Enum.GetNames<InteractionKind>()),
+        ];
+        return $"limit={EventsAtOnce}&kinds={string.Join(',', kinds)}&anonymousInteractions=false"
+            + $"&customEvents={set.Events.Contains(ShopEventKind.CustomEvent)}";
     }
 
     private static IReadOnlyList<EntityDelta> DeltasOf(IEnumerable<PaymentAttempted> payments) => CountedPayment.Fold(
@@ -157,4 +147,7 @@ internal sealed class StateRebuild(
                 return new(message.MessageId, []);
         }
     }
+
+    // Some payments or a page of the log, and the place after them.
+    private sealed record Step(RebuildPlace Reached, string[] PaymentIds, LogPage? Page);
 }

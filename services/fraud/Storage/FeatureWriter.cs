@@ -13,9 +13,6 @@ namespace Ecom.Fraud.Storage;
 internal sealed class FeatureWriter
 {
     private const int MostMessages = 256;
-
-    // What comes together changes each entity once.
-    private const int MessagesOfRebuild = 1_000;
     private static readonly TimeSpan _gathering = TimeSpan.FromMilliseconds(100);
 
     private readonly NpgsqlDataSource _database;
@@ -47,15 +44,9 @@ internal sealed class FeatureWriter
             : Task.CompletedTask;
 
     /// <summary>Takes messages into one generation only, as a rebuild does.</summary>
-    public async Task FillAsync(
-        RedisFeatureStore store, IEnumerable<ReceivedMessage> messages, CancellationToken cancellation)
-    {
-        var known = messages.Select(Known).Where(message => message.Events.Count > 0);
-        foreach (var group in known.Chunk(MessagesOfRebuild))
-        {
-            await RecordTogetherAsync(group, store.ApplyAsync, isNew: false, cancellation);
-        }
-    }
+    public Task FillAsync(
+        RedisFeatureStore store, IEnumerable<ReceivedMessage> messages, CancellationToken cancellation) =>
+        RecordTogetherAsync([.. messages.Select(Known)], store.ApplyAsync, isNew: false, cancellation);
 
     /// <summary>Orders of a browser, and the shop's own events, belong to the customer it turns out to be.</summary>
     public static bool IsOfSomebody(ShopEvent shopEvent) =>

@@ -17,21 +17,21 @@ internal sealed class GenerationWriter(NpgsqlDataSource database, OnlineFeatures
         await Locks.HoldErasureAsync(connection, cancellation);
     }
 
-    /// <summary>Puts the payments of a range, and their labels, into one generation.</summary>
+    /// <summary>Puts payments, and their labels, into one generation.</summary>
     /// <remarks>
     /// With erasures kept away: one before has deleted what is read here, one after takes out what was put in.
     /// </remarks>
-    /// <returns>How many payments it has.</returns>
+    /// <returns>How many of them still exist.</returns>
     public async Task<long> FillAsync(
         RedisFeatureStore store,
         Func<IEnumerable<PaymentAttempted>, IReadOnlyList<EntityDelta>> fold,
-        PaymentRange range,
+        string[] paymentIds,
         CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await Locks.ShareErasureAsync(connection, cancellation);
-        var payments = await PaymentLedger.ReadAsync(connection, range, cancellation);
+        var payments = await PaymentLedger.ReadManyAsync(connection, paymentIds, cancellation);
         var labels = await LabelState.DeltasOfAsync(connection, payments, cancellation);
         await store.ApplyAsync([.. fold(payments), .. labels], cancellation);
         return payments.Count;

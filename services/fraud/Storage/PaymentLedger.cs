@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Ecom.Contracts.Payments;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
@@ -38,40 +37,34 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
         return [.. rows.Select(row => row.ToPayment())];
     }
 
-    /// <summary>The payments after one, by id, in ranges of so many; an empty text begins.</summary>
-    public async IAsyncEnumerable<PaymentRange> RangesAsync(
-        string after, int payments, [EnumeratorCancellation] CancellationToken cancellation)
+    /// <summary>
+    /// The payments that follow one: those of guests first, then customer by customer, so that a rebuild writes a
+    /// customer's cards and devices once. Fewer than the limit at the end.
+    /// </summary>
+    public async Task<IReadOnlyList<PaymentKey>> ListAfterAsync(
+        PaymentKey after, int limit, CancellationToken cancellation)
     {
-        const string Sql = """
-            select payment_id from decisions
-            where payment_id > @after
+        const string OfGuests = """
+            select customer_id, payment_id from decisions
+            where customer_id is null and payment_id > @PaymentId
             order by payment_id
-            offset @payments - 1
-            limit 1
+            limit @limit
+            """;
+        const string OfCustomers = """
+            select customer_id, payment_id from decisions
+            where customer_id >= @CustomerId and (customer_id > @CustomerId or payment_id > @PaymentId)
+            order by customer_id, payment_id
+            limit @limit
             """;
 
-        while (true)
-        {
-            var last = await database.ExecuteScalarAsync<string?>(Sql, new { after, payments }, cancellation);
-            yield return new PaymentRange(after, last);
-            if (last is null)
-            {
-                yield break;
-            }
-
-            after = last;
-        }
-    }
-
-    /// <summary>The payments of a range.</summary>
-    public static async Task<IReadOnlyList<PaymentAttempted>> ReadAsync(
-        NpgsqlConnection connection, PaymentRange range, CancellationToken cancellation)
-    {
-        const string Sql = $"select {Columns} from decisions where payment_id > @After";
-
-        var rows = await connection.QueryAsync<PaymentRow>(
-            range.Last is null ? Sql : $"{Sql} and payment_id <= @Last", range, cancellation);
-        return [.. rows.Select(row => row.ToPayment())];
+        var found = await database.QueryAsync<PaymentKey>(
+            after.CustomerId is null ? OfGuests : OfCustomers,
+            new { after.CustomerId, after.PaymentId, limit },
+            cancellation,
+            timeoutSeconds: 0);
+        return found.Count < limit && after.CustomerId is null
+            ? [.. found, .. await ListAfterAsync(new PaymentKey("", ""), limit - found.Count, cancellation)]
+            : found;
     }
 
     /// <summary>
@@ -92,7 +85,11 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
     }
 }
 
-/// <summary>Payments whose ids follow each other.</summary>
-/// <param name="After">The id before the first; empty for the very first.</param>
-/// <param name="Last">The last id; null for all that come after.</param>
-internal sealed record PaymentRange(string After, string? Last);
+/// <summary>The place of a payment in a rebuild.</summary>
+/// <param name="CustomerId">Null for a guest.</param>
+/// <param name="PaymentId">The payment.</param>
+internal sealed record PaymentKey(string? CustomerId, string PaymentId)
+{
+    /// <summary>Before all payments.</summary>
+    public static PaymentKey Start { get; } = new(null, "");
+}

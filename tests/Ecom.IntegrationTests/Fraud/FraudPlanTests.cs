@@ -234,10 +234,11 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
             async imports => await imports.AdvanceAsync(await imports.ReadAsync(Page, default), [], default));
 
         // A rebuild.
-        await AssertCheapAsync<PaymentLedger>(
-            ledger => ledger.RangesAsync("p3", Page, default).Take(2).ToListAsync().AsTask());
+        await AssertCheapAsync<PaymentLedger>(ledger => ledger.ListAfterAsync(PaymentKey.Start, Page, default));
+        await AssertCheapAsync<PaymentLedger>(ledger => ledger.ListAfterAsync(new("c3", "p3"), Page, default));
         await using var connection = await Database.OpenConnectionAsync();
-        var payments = await PaymentLedger.ReadAsync(connection, new PaymentRange("p20", "p2005"), default);
+        var payments = await PaymentLedger.ReadManyAsync(
+            connection, [.. Enumerable.Range(2_000, Page).Select(number => $"p{number}")], default);
         await AssertCheapAsync<LabelState>(_ => LabelState.DeltasOfAsync(connection, payments, default));
     }
 

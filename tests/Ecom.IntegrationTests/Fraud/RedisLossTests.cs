@@ -174,23 +174,53 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     public async Task A_rebuild_that_was_interrupted_goes_on_where_it_was()
     {
         await RememberAsync();
-
-        // By id: 0, 1, 10, 11, 2, 3, 4, 5, 6, 7, 8, 9.
-        Assert.Equal(12, (await PaymentsAsync(after: "", atOnce: 5)).Distinct().Count());
-        Assert.Equal(["before-6", "before-7", "before-8", "before-9"], await PaymentsAsync("before-5", atOnce: 2));
-        await ExecuteAsync("""
+        var place = new RebuildPlace { Payment = new PaymentKey("c1", "before-4"), Payments = 1_000 };
+        await ExecuteAsync($"""
             insert into generations (generation, state, definitions, epoch, done, reached)
-            select generation + 1, 'building', definitions, epoch, 1000, 'payment:before-5'
+            select generation + 1, 'building', definitions, epoch, 1000, '{place.Encode()}'
             from generations where state = 'active'
             """);
 
         var generation = await ActiveAsync(after: 1);
-        Assert.InRange(generation.GetProperty("done").GetInt32(), 1_004, 1_020);
+        Assert.Equal(1_000 + 5 + 12, generation.GetProperty("done").GetInt32());
         var log = await _fraud.Services.GetRequiredService<MessageLog>().ReadAsync(null, default);
         Assert.Equal(12, await _fraud.Services.GetRequiredService<LogLength>().EstimateAsync(default));
-        Assert.Equal(12, LogLength.Of(log));
+        Assert.Equal(12, log.Events);
         var next = await AssessAsync("next", "c1", "d1");
         Assert.Equal((1, 0), (next.Features["device_payments_1h"], next.Features["device_failures_1h"]));
+    }
+
+    [Fact]
+    public async Task A_rebuild_that_was_interrupted_a_week_ago_starts_again()
+    {
+        await RememberAsync();
+        var before = await StatesAsync(1);
+
+        await ExecuteAsync($"""
+            insert into generations (generation, state, definitions, epoch, created_at, reached)
+            select 2, 'building', definitions, epoch, now() - interval '7 days',
+                '{new RebuildPlace { Payment = null }.Encode()}'
+            from generations
+            """);
+
+        Assert.Equal(3, (await ActiveAsync(after: 1)).GetProperty("number").GetInt32());
+        await AssertRememberedAsync(before);
+    }
+
+    [Fact]
+    public async Task A_rebuild_reads_each_payment_once_by_customer_and_guests_first()
+    {
+        foreach (var number in Enumerable.Range(0, 9))
+        {
+            await AssessAsync($"p{number}", $"c{number % 3}", "d1");
+        }
+
+        await ExecuteAsync("update decisions set customer_id = null where customer_id = 'c2'");
+
+        foreach (var atOnce in new[] { 1, 2, 3, 10 })
+        {
+            Assert.Equal(["p2", "p5", "p8", "p0", "p3", "p6", "p1", "p4", "p7"], await PaymentsAsync(atOnce));
+        }
     }
 
     [Fact]
@@ -212,17 +242,16 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         Assert.False(next.Degraded);
     }
 
-    private async Task<IReadOnlyList<string>> PaymentsAsync(string after, int atOnce)
+    private async Task<IEnumerable<string>> PaymentsAsync(int atOnce)
     {
-        var payments = new List<string>();
-        await using var connection = new NpgsqlConnection(_database.ConnectionString);
         var ledger = _fraud.Services.GetRequiredService<PaymentLedger>();
-        await foreach (var range in ledger.RangesAsync(after, atOnce, default))
+        var payments = new List<PaymentKey>();
+        for (var pages = 0; payments.Count == pages * atOnce; pages++)
         {
-            payments.AddRange((await PaymentLedger.ReadAsync(connection, range, default)).Select(one => one.PaymentId));
+            payments.AddRange(await ledger.ListAfterAsync(payments.LastOrDefault(PaymentKey.Start), atOnce, default));
         }
 
-        return [.. payments.Order(StringComparer.Ordinal)];
+        return payments.Select(payment => payment.PaymentId);
     }
 
     private async Task RememberAsync(int round = 0)
