@@ -113,5 +113,6 @@ internal static class Composition
         builder.Services.AddSingleton<ListRepair>();
         builder.Services.AddHostedService<RefreshJob>();
         builder.Services.AddHostedService<ImportJob>();
+        builder.Services.AddHostedService<ErasureJob>();
     }
 }

@@ -21,9 +21,10 @@ internal sealed partial class ListStore(
     TimeProvider clock,
     ILogger<ListStore> logger)
 {
-    /// <summary>Prefix of the one key that every visitor in Redis has.</summary>
-    public const string StatePrefix = "recommendation:visitor:";
+    /// <summary>Pattern of the prefixes of all keys about a visitor: the state, and the lists.</summary>
+    public const string VisitorPrefixes = "recommendation:[lv]is*:";
 
+    private const string StatePrefix = "recommendation:visitor:";
     private const string PopularKey = "recommendation:popular";
     private const string TrendingKey = "recommendation:trending";
     private const string SegmentsKey = "recommendation:segments";

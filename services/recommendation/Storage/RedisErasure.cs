@@ -1,12 +1,23 @@
 using Ecom.ServiceDefaults.Privacy;
+using StackExchange.Redis;
 
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>Takes erased visitors out of Redis.</summary>
 internal sealed class RedisErasure(
-    ReturnedIds returned, ListStore lists, ImportedVisitors imported, GenerationStore generations)
+    ReturnedIds returned,
+    ListStore lists,
+    ImportedVisitors imported,
+    GenerationStore generations,
+    IConnectionMultiplexer redis)
 {
     private const int KeptGenerations = 20;
+
+    // Kept in Redis, so that it is lost together with the deletions before it.
+    private const string SweptKey = "recommendation:swept-erasures";
+
+    // From reading a history until its values reach Redis: many times as long as that takes.
+    private static readonly TimeSpan _underWay = TimeSpan.FromMinutes(5);
 
     public async Task EraseAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation)
     {
@@ -28,10 +39,21 @@ internal sealed class RedisErasure(
         }
     }
 
-    /// <summary>Erases those who came back with an older state of Redis.</summary>
+    /// <summary>Erases all who came back, if anybody was erased since the last sweep.</summary>
+    public async Task SweepAsync(CancellationToken cancellation)
+    {
+        var erased = await returned.CountErasedAsync(_underWay, cancellation);
+        if (erased > 0 && (long?)await redis.GetDatabase().StringGetAsync(SweptKey) != erased)
+        {
+            await EraseAgainAsync(cancellation);
+            await redis.GetDatabase().StringSetAsync(SweptKey, erased);
+        }
+    }
+
+    /// <summary>Erases all who came back: with an older state of Redis, or with a write that failed.</summary>
     public async Task EraseAgainAsync(CancellationToken cancellation)
     {
-        await foreach (var visitors in returned.FindAsync(ListStore.StatePrefix, cancellation))
+        await foreach (var visitors in returned.FindAsync(ListStore.VisitorPrefixes, cancellation))
         {
             await EraseAsync(visitors, cancellation);
         }

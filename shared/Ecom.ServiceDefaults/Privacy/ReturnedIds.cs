@@ -12,7 +12,7 @@ public sealed class ReturnedIds(
     private const int BatchSize = 1_000;
 
     /// <summary>Finds them, some at a time. Once anybody was erased, this looks at every key of Redis.</summary>
-    /// <param name="prefix">What stands before <c>{id}</c> in the keys.</param>
+    /// <param name="prefix">What stands before <c>{id}</c> in the keys; may be a pattern.</param>
     /// <param name="cancellation">Ends the search.</param>
     public async IAsyncEnumerable<IReadOnlySet<string>> FindAsync(
         string prefix, [EnumeratorCancellation] CancellationToken cancellation)
@@ -25,7 +25,7 @@ public sealed class ReturnedIds(
         foreach (var server in await epochs.FindServersAsync())
         {
             var ids = server.KeysAsync(redis.GetDatabase().Database, pattern: prefix + "{*}", pageSize: BatchSize)
-                .Select(key => key.ToString()[(prefix.Length + 1)..^1]);
+                .Select(key => key.ToString().Split('{', 2)[1][..^1]);
             await foreach (var some in ids.Chunk(BatchSize).WithCancellation(cancellation))
             {
                 if (await FindAmongAsync(some, cancellation) is { Count: > 0 } back)
@@ -35,6 +35,11 @@ public sealed class ReturnedIds(
             }
         }
     }
+
+    /// <summary>How many ids were erased longer ago than this.</summary>
+    public Task<long> CountErasedAsync(TimeSpan ago, CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<long>(
+            "select count(*) from erased_ids where erased_at < now() - @ago", new { ago }, cancellation);
 
     /// <summary>Finds them among ids that were just written.</summary>
     public async Task<IReadOnlySet<string>> FindAmongAsync(IEnumerable<string> ids, CancellationToken cancellation)

@@ -46,6 +46,32 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
         Assert.Empty(await KeysAsync(host, "*{c:ann}"));
     }
 
+    [Theory]
+    [InlineData("recommendation:visitor:")]
+    [InlineData("recommendation:list:1:")]
+    public async Task What_a_writer_left_of_an_erased_customer_when_it_died_is_found(string prefix)
+    {
+        await using var host = await RecommendationHost.StartAsync(backends);
+        await host.PromoteAsync(["a", "b"], ["a", "b"]);
+        var services = host.Service.Services;
+        var redis = services.GetRequiredService<IConnectionMultiplexer>().GetDatabase();
+        await using var connection = await host.ConnectAsync();
+        await redis.StringSetAsync(prefix + "{c:bea}", "kept");
+
+        foreach (var visitor in new[] { "c:ann", "c:{cy}" })
+        {
+            await services.GetRequiredService<ErasedIds>().RememberAsync(connection, [visitor], default);
+
+            // A search while the write is under way is not the last one.
+            await services.GetRequiredService<RedisErasure>().SweepAsync(default);
+            await redis.StringSetAsync($"{prefix}{{{visitor}}}", "left");
+            await connection.ExecuteAsync("update erased_ids set erased_at = now() - interval '6 min'", null, default);
+            await services.GetRequiredService<RedisErasure>().SweepAsync(default);
+
+            Assert.Equal([prefix + "{c:bea}"], await KeysAsync(host, prefix + "*"));
+        }
+    }
+
     [Fact]
     public async Task Lists_whose_deletion_was_interrupted_go_with_the_next_generation_that_is_dropped()
     {
