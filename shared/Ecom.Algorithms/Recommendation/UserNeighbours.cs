@@ -24,6 +24,9 @@ public sealed class UserNeighbours : IRecommender
     private readonly float[] _rarity;
     private readonly float[] _norms;
 
+    // A list with its reasons asks for the same neighbours up to three times.
+    private volatile Neighbourhood? _last;
+
     private UserNeighbours(string[] itemIds, Interactions users, UserNeighboursOptions options)
     {
         _itemIds = itemIds;
@@ -86,33 +89,40 @@ public sealed class UserNeighbours : IRecommender
     /// <inheritdoc/>
     public void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        contributions.Clear();
         var norm = Norm(history.Items, history.Weights);
         var (inHistory, asked) = (PlacesOf(history.Items), PlacesOf(items));
-        var shares = new List<(int At, float Share)>();
+
+        // A row for each item of the history, so that a share is added to all items at once.
+        var sums = new float[history.Length * items.Length];
+        var isHeld = new float[1 + items.Length];
         foreach (var neighbour in Nearest(history))
         {
             var held = _users.ItemsOf(neighbour.Item);
             var weights = _users.WeightsOf(neighbour.Item);
             var scale = (norm * _norms[neighbour.Item]) + _options.Shrinkage;
-            shares.Clear();
+            Array.Clear(isHeld);
+            foreach (var item in held)
+            {
+                // The first place takes what was not asked for.
+                isHeld[1 + asked[item]] = 1;
+            }
+
             for (var place = 0; place < held.Length; place++)
             {
                 if (inHistory[held[place]] is var at and >= 0)
                 {
-                    shares.Add((at, WeightOf(history, at) * weights[place] / scale));
+                    var row = sums.AsSpan(at * items.Length, items.Length);
+                    var share = WeightOf(history, at) * weights[place] / scale;
+                    TensorPrimitives.MultiplyAdd(isHeld.AsSpan(1), share, row, row);
                 }
             }
+        }
 
-            foreach (var item in held)
+        for (var item = 0; item < items.Length; item++)
+        {
+            for (var at = 0; at < history.Length; at++)
             {
-                if (asked[item] is var row and >= 0)
-                {
-                    foreach (var (at, share) in shares)
-                    {
-                        contributions[(row * history.Length) + at] += share;
-                    }
-                }
+                contributions[(item * history.Length) + at] = sums[(at * items.Length) + item];
             }
         }
     }
@@ -168,6 +178,11 @@ public sealed class UserNeighbours : IRecommender
 
     private ScoredItem[] Nearest(History history)
     {
+        if (_last is { } last && history.Items.SequenceEqual(last.Items) && history.Weights.SequenceEqual(last.Weights))
+        {
+            return last.Nearest;
+        }
+
         var users = _users.UserCount;
         var rented = ArrayPool<float>.Shared.Rent(2 * users);
         var likeness = rented.AsSpan(0, users);
@@ -190,6 +205,7 @@ public sealed class UserNeighbours : IRecommender
         TensorPrimitives.Divide(likeness, scales, likeness);
         var nearest = TopItems.Select(likeness, _options.Neighbours, floor: 0, exclude: []);
         ArrayPool<float>.Shared.Return(rented);
+        _last = new Neighbourhood([.. history.Items], [.. history.Weights], nearest);
         return nearest;
     }
 
@@ -223,4 +239,6 @@ public sealed class UserNeighbours : IRecommender
 
         return MathF.Sqrt(sum);
     }
+
+    private sealed record Neighbourhood(int[] Items, float[] Weights, ScoredItem[] Nearest);
 }

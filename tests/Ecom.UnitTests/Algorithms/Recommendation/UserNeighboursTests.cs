@@ -33,6 +33,21 @@ public sealed class UserNeighboursTests
     }
 
     [Fact]
+    public void Scores_do_not_depend_on_who_asked_before()
+    {
+        var used = Fit();
+        (int[] Items, float[] Weights)[] visitors = [([1, 11], [1, 1]), ([1, 11], [1, 9]), ([1, 12], [1, 9])];
+
+        foreach (var (items, weights) in visitors)
+        {
+            var history = History.Of(items, weights);
+            Assert.Equal(Fit().Recommend(history, 9, []), used.Recommend(history, 9, []));
+        }
+
+        static UserNeighbours Fit() => UserNeighbours.Fit(Shops.TwoTastes(1), Shops.Ids(20), new());
+    }
+
+    [Fact]
     public void The_parts_of_the_history_add_up_to_the_score()
     {
         var model = UserNeighbours.Fit(Shops.TwoTastes(1), Shops.Ids(20), new UserNeighboursOptions());
