@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using StackExchange.Redis;
 
 namespace Ecom.Cli.Infrastructure;
@@ -18,12 +20,20 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        if (instance.Processes.Find(Name) is null)
+        var isNew = instance.Processes.Find(Name) is null;
+        if (isNew)
         {
             await LaunchAsync(cancellation);
         }
 
-        await ServerStart.WaitAsync(instance, Name, _ => AnswersAsync(), () => LaunchAsync(cancellation), cancellation);
+        await WaitAsync(ListensAsync);
+
+        // It loads its files now. Beside busy services, which all wait for it, it would get a third of a core.
+        using var first = isNew && instance.Processes.Find(Name) is { } loading ? new Precedence(loading.Id) : null;
+        await WaitAsync(_ => AnswersAsync());
+
+        Task WaitAsync(Func<CancellationToken, Task<bool>> until) =>
+            ServerStart.WaitAsync(instance, Name, until, () => LaunchAsync(cancellation), cancellation);
     }
 
     public Task StopAsync(CancellationToken cancellation) =>
@@ -56,6 +66,20 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
             return true;
         }
         catch (Exception absent) when (absent is RedisException or TimeoutException)
+        {
+            return false;
+        }
+    }
+
+    private async Task<bool> ListensAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            using var client = new TcpClient();
+            await client.ConnectAsync(IPAddress.Loopback, instance.Ports.Known(Name), cancellation);
+            return true;
+        }
+        catch (SocketException)
         {
             return false;
         }
