@@ -21,6 +21,9 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         Database = "postgres",
         Username = "postgres",
         Password = instance.Secret(Name),
+
+        // This server has no Kerberos; trying it loads its libraries into every service.
+        GssEncryptionMode = GssEncryptionMode.Disable,
     }.ConnectionString;
 
     public async Task StartAsync(CancellationToken cancellation)

@@ -9,12 +9,14 @@ namespace Ecom.ServiceDefaults.Jobs;
 /// </summary>
 /// <remarks>
 /// One compacting collection in the first quiet interval after much was allocated: tens of milliseconds, when nothing
-/// waits for them.
+/// waits for them. Idling leaves garbage too; less of that is enough, once it is two minutes' worth.
 /// </remarks>
 internal sealed class IdleMemory : BackgroundService
 {
     private const long QuietBytes = 8 * 1024 * 1024;
     private const long MuchBytes = 32 * 1024 * 1024;
+    private const long LittleBytes = 4 * 1024 * 1024;
+    private const int IdleIntervals = 12;
     private static readonly TimeSpan _interval = TimeSpan.FromSeconds(10);
 
     private long _allocated;
@@ -23,9 +25,10 @@ internal sealed class IdleMemory : BackgroundService
     /// <summary>Whether it is time to collect, given all that the process has allocated so far.</summary>
     public bool IsDue(long allocated)
     {
-        var isQuiet = allocated - _allocated < QuietBytes;
+        var lately = allocated - _allocated;
         _allocated = allocated;
-        if (!isQuiet || allocated - _collectedAt < MuchBytes)
+        var enough = Math.Clamp(lately * IdleIntervals, LittleBytes, MuchBytes);
+        if (lately >= QuietBytes || allocated - _collectedAt < enough)
         {
             return false;
         }

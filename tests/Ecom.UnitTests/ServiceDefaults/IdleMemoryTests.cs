@@ -18,14 +18,18 @@ public sealed class IdleMemoryTests
         Assert.Equal([941, 1_501], allocated.Where(mebibytes => memory.IsDue(mebibytes * MiB)));
     }
 
-    [Fact]
-    public void What_idling_itself_allocates_is_collected_rarely()
+    [Theory]
+    [InlineData(128, 11)]
+    [InlineData(1_024, 29)]
+    [InlineData(4_096, 44)]
+    [InlineData(8_192, 0)]
+    public void What_idling_allocates_is_collected_after_two_minutes_or_32_MiB(long kibibytes, int inAnHour)
     {
         using var memory = new IdleMemory();
 
-        var collections = Enumerable.Range(0, 360).Count(interval => memory.IsDue(interval * MiB));
+        var collections = Enumerable.Range(0, 360).Count(interval => memory.IsDue(interval * kibibytes * 1024));
 
-        Assert.Equal(11, collections);
+        Assert.Equal(inAnHour, collections);
     }
 
     [Fact]
