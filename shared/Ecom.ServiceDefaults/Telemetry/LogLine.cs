@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Ecom.ServiceDefaults.Jobs;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Console;
@@ -13,13 +14,22 @@ internal sealed class LogLine(TimeProvider clock) : ConsoleFormatter(FormatName)
 {
     public const string FormatName = "line";
 
+    private readonly Lock _lock = new();
+    private readonly Outage _retries = new(clock);
+
     /// <inheritdoc />
     public override void Write<TState>(
         in LogEntry<TState> logEntry, IExternalScopeProvider? scopeProvider, TextWriter textWriter)
     {
+        var text = logEntry.Formatter(logEntry.State, logEntry.Exception);
+        if (IsRepeatedRetry(text, logEntry.Exception))
+        {
+            return;
+        }
+
         var time = clock.GetUtcNow().ToString("yyyy-MM-ddTHH:mm:ss.fffZ", CultureInfo.InvariantCulture);
         textWriter.Write($"{time} {NameOf(logEntry.LogLevel)}: {logEntry.Category}[{logEntry.EventId.Id}] ");
-        textWriter.Write(OnOneLine(logEntry.Formatter(logEntry.State, logEntry.Exception)));
+        textWriter.Write(OnOneLine(text));
         if (logEntry.Exception is { } error)
         {
             textWriter.Write(' ');
@@ -32,6 +42,20 @@ internal sealed class LogLine(TimeProvider clock) : ConsoleFormatter(FormatName)
         }
 
         textWriter.WriteLine();
+    }
+
+    // While a server is away, MassTransit logs every attempt of every message, each with kilobytes of stack.
+    private bool IsRepeatedRetry(string text, Exception? error)
+    {
+        if (error is null || !text.StartsWith("R-RETRY ", StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        lock (_lock)
+        {
+            return !_retries.IsNews(error);
+        }
     }
 
     // A text that somebody sent cannot pretend to be a line of its own.

@@ -28,11 +28,25 @@ public sealed class LogLineTests
     public void What_belongs_to_no_trace_names_none() =>
         Assert.EndsWith($"Ecom.Shop[7] Started{Environment.NewLine}", Write("Started", null), StringComparison.Ordinal);
 
-    private static string Write(string message, Exception? error)
+    [Fact]
+    public void Retries_of_messages_are_logged_once_for_each_kind_of_failure_in_ten_minutes()
+    {
+        var clock = new FakeTimeProvider();
+        var log = new LogLine(clock);
+
+        Assert.NotEmpty(Write("R-RETRY queue 1", new TimeoutException(), log));
+        Assert.Empty(Write("R-RETRY queue 2", new TimeoutException(), log));
+        Assert.NotEmpty(Write("R-RETRY queue 3", new IOException(), log));
+        Assert.NotEmpty(Write("R-FAULT queue 2", new TimeoutException(), log));
+        clock.Advance(TimeSpan.FromMinutes(10));
+        Assert.NotEmpty(Write("R-RETRY queue 4", new TimeoutException(), log));
+    }
+
+    private static string Write(string message, Exception? error, LogLine? log = null)
     {
         using var writer = new StringWriter();
         var entry = new LogEntry<string>(LogLevel.Warning, "Ecom.Shop", 7, message, error, (text, _) => text);
-        new LogLine(_clock).Write(entry, scopeProvider: null, writer);
+        (log ?? new LogLine(_clock)).Write(entry, scopeProvider: null, writer);
         return writer.ToString();
     }
 }
