@@ -44,13 +44,13 @@ internal sealed class EventSender : IDisposable
     {
         for (var attempt = 1; ; attempt++)
         {
-            var (taken, problem, asked) = await TryAsync(path, body, cancellation);
+            var (taken, problem, asked) = await TryAsync(path, body, isFirst: attempt == 1, cancellation);
             if (problem is null)
             {
                 Interlocked.Add(ref _taken, taken);
                 if (taken != events)
                 {
-                    throw new SetupException($"Ingestion took {taken} of {events} events of a request.");
+                    throw new SetupException($"Ingestion took {taken} of {events} events of a request as new.");
                 }
 
                 return;
@@ -67,7 +67,7 @@ internal sealed class EventSender : IDisposable
     }
 
     private async Task<(int Taken, string? Problem, TimeSpan RetryAfter)> TryAsync(
-        string path, ReadOnlyMemory<byte> body, CancellationToken cancellation)
+        string path, ReadOnlyMemory<byte> body, bool isFirst, CancellationToken cancellation)
     {
         try
         {
@@ -79,7 +79,7 @@ internal sealed class EventSender : IDisposable
             var text = await answer.Content.ReadAsByteArrayAsync(cancellation);
             if (answer.IsSuccessStatusCode)
             {
-                return (Count(text), null, default);
+                return (Count(text, isFirst), null, default);
             }
 
             var problem = $"{(int)answer.StatusCode} {System.Text.Encoding.UTF8.GetString(text)}";
@@ -94,6 +94,7 @@ internal sealed class EventSender : IDisposable
         }
     }
 
-    private static int Count(ReadOnlySpan<byte> answer) =>
-        answer.Count("\"status\":\"accepted\""u8) + answer.Count("\"status\":\"duplicate\""u8);
+    // A duplicate at the first attempt is a mistake of the bench: no service would have any work with it.
+    private static int Count(ReadOnlySpan<byte> answer, bool isFirst) =>
+        answer.Count("\"status\":\"accepted\""u8) + (isFirst ? 0 : answer.Count("\"status\":\"duplicate\""u8));
 }

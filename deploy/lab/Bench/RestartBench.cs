@@ -44,7 +44,7 @@ internal sealed class RestartBench(
         report("reference: the bare endpoint for 3 s");
         var bare = await BareEndpoint.MeasureAsync(
             client.Address("ingestion"), perSecond: 0, _load.Senders, cancellation);
-        await SendAsync(_load with { Duration = TimeSpan.FromSeconds(2) }, cancellation);
+        await SendAsync(_run, _load with { Duration = TimeSpan.FromSeconds(2) }, cancellation);
         await new Backlog(client).DrainAsync(report, cancellation);
         var whole = new Wholeness(client, ViewBatch.CustomerId(_run, 0), clock);
         var all = new List<Round>();
@@ -125,7 +125,8 @@ internal sealed class RestartBench(
         await whole.WaitAsync(cancellation);
         var wholeAfter = watch.Elapsed - ready - Wholeness.Stable;
 
-        var load = SendAsync(_load, cancellation);
+        // With ids of its own, or ingestion would drop it as duplicates of the round before.
+        var load = SendAsync(RandomNumberGenerator.GetHexString(8, lowercase: true), _load, cancellation);
         await Task.Delay(TimeSpan.FromSeconds(2), cancellation);
         watch.Restart();
         await instance.Processes.StopAsync(RedisServer.Name, OwnProcesses.Kill, TimeSpan.Zero, cancellation);
@@ -136,10 +137,10 @@ internal sealed class RestartBench(
         return new Round(ready.TotalSeconds, wholeAfter.TotalSeconds, redis.TotalSeconds);
     }
 
-    private async Task SendAsync(IngestOptions options, CancellationToken cancellation)
+    private async Task SendAsync(string run, IngestOptions options, CancellationToken cancellation)
     {
         using var sender = new EventSender(target);
-        await IngestBench.SendAsync(_run, options, sender, cancellation);
+        await IngestBench.SendAsync(run, options, sender, cancellation);
     }
 
     private static double MedianOf(List<Round> rounds, Func<Round, double> of) =>
