@@ -28,7 +28,7 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 
         await WaitAsync(ListensAsync);
 
-        // It loads its files now. Beside busy services, which all wait for it, it would get a third of a core.
+        // It loads its files now. Next to busy services, which all wait for it, it would get a third of a core.
         using var first = isNew && instance.Processes.Find(Name) is { } loading ? new Precedence(loading.Id) : null;
         await WaitAsync(_ => AnswersAsync());
 

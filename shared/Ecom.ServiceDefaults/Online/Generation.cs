@@ -49,6 +49,7 @@ public sealed record Generation
     public string? Epoch { get; init; }
 
     /// <summary>All before this is in; null for nothing. What it means is the job's.</summary>
+    /// <remarks>It may name a customer, so it is cleared when the rebuild ends.</remarks>
     [JsonIgnore]
     public string? Reached { get; init; }
 

@@ -109,7 +109,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     /// <summary>Gives a generation up that is building: what is in it is deleted.</summary>
     public Task GiveUpAsync(int generation, CancellationToken cancellation) => ExecuteAsync(
         """
-        update generations set state = 'retired', changed_at = now()
+        update generations set state = 'retired', changed_at = now(), reached = null
         where generation = @generation and state = 'building'
         """,
         new { generation },
@@ -119,7 +119,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     public Task ReplaceAsync(int generation, CancellationToken cancellation) => ExecuteAsync(
         """
         with old as (
-            update generations set state = 'retired', changed_at = now()
+            update generations set state = 'retired', changed_at = now(), reached = null
             where generation = @generation and state = 'building'
             returning *)
         insert into generations (generation, state, definitions, epoch, verify)
@@ -219,7 +219,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         const string Lock = "select pg_advisory_xact_lock(hashtext('generations ' || current_schema()))";
         const string Retire = "update generations set state = 'retired', changed_at = now() where state = 'active'";
         const string Activate = """
-            update generations set state = 'active', changed_at = now()
+            update generations set state = 'active', changed_at = now(), reached = null
             where generation = @Number and state = 'building' and epoch = @Epoch
             """;
 

@@ -4,7 +4,6 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
-using Ecom.Features;
 using Ecom.Fraud;
 using Ecom.Fraud.Endpoints;
 using Ecom.Fraud.Jobs;
@@ -86,7 +85,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     public async Task What_is_remembered_comes_back_bit_for_bit_and_decisions_meanwhile_say_that_they_are_degraded()
     {
         await RememberAsync();
-        var before = await StatesAsync(1);
+        var before = await StoredHashes.ReadAsync(_redis, 1);
         Assert.True(before.Count > 10, $"{before.Count} states are too few to mean anything.");
 
         // Nothing is made again before a decision was seen that tells of the loss.
@@ -98,7 +97,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         Assert.True((await _client.GetFromJsonAsync<DecisionResponse>("/v1/decisions/meanwhile", _json))!.Degraded);
 
         var generation = await ActiveAsync(after: 1);
-        var after = await StatesAsync(generation.GetProperty("number").GetInt32());
+        var after = await StoredHashes.ReadAsync(_redis, generation.GetProperty("number").GetInt32());
         foreach (var (entity, fields) in before)
         {
             Assert.Equal(fields, after[entity]);
@@ -117,7 +116,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     {
         var file = await FilesWithPositionAsync();
         await RememberAsync();
-        var before = await StatesAsync(1);
+        var before = await StoredHashes.ReadAsync(_redis, 1);
         await _server.StopAsync();
         _server.ReplaceFiles(file);
         await _server.StartAsync();
@@ -135,7 +134,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         {
             var withPosition = await FilesWithPositionAsync();
             await RememberAsync(round);
-            var before = await StatesAsync(1);
+            var before = await StoredHashes.ReadAsync(_redis, 1);
             await _server.KillAsync();
             var files = _server.ReadFiles();
             var last = files.Keys.Where(name => name.EndsWith(".incr.aof", StringComparison.Ordinal))
@@ -186,6 +185,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         var log = await _fraud.Services.GetRequiredService<MessageLog>().ReadAsync(null, default);
         Assert.Equal(12, await _fraud.Services.GetRequiredService<LogLength>().EstimateAsync(default));
         Assert.Equal(12, log.Events);
+        Assert.Equal(0, await ScalarAsync("select count(reached) from generations"));
         var next = await AssessAsync("next", "c1", "d1");
         Assert.Equal((1, 0), (next.Features["device_payments_1h"], next.Features["device_failures_1h"]));
     }
@@ -194,7 +194,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     public async Task A_rebuild_that_was_interrupted_a_week_ago_starts_again()
     {
         await RememberAsync();
-        var before = await StatesAsync(1);
+        var before = await StoredHashes.ReadAsync(_redis, 1);
 
         await ExecuteAsync($"""
             insert into generations (generation, state, definitions, epoch, created_at, reached)
@@ -204,6 +204,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
             """);
 
         Assert.Equal(3, (await ActiveAsync(after: 1)).GetProperty("number").GetInt32());
+        Assert.Equal(0, await ScalarAsync("select count(reached) from generations"));
         await AssertRememberedAsync(before);
     }
 
@@ -319,33 +320,10 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
 
     private async Task AssertRememberedAsync(Dictionary<string, SortedDictionary<string, string>> before)
     {
-        var after = await StatesAsync(Active.Number);
+        var after = await StoredHashes.ReadAsync(_redis, Active.Number);
         Assert.True(before.Count > 10, $"{before.Count} states are too few to mean anything.");
         Assert.Equal(before.Keys.Order(), after.Keys.Order());
         Assert.All(before, state => Assert.Equal(state.Value, after[state.Key]));
-    }
-
-    // Every stored hash of a generation but that of the shop, which has each payment meanwhile too, and the note on
-    // pruning, which differs with the order of arrival.
-    private async Task<Dictionary<string, SortedDictionary<string, string>>> StatesAsync(int generation)
-    {
-        var states = new Dictionary<string, SortedDictionary<string, string>>();
-        var prefix = $"fraud:g{generation}:";
-        var database = _redis.GetDatabase();
-        await foreach (var key in _redis.GetServers()[0].KeysAsync(database.Database, prefix + "{*"))
-        {
-            var name = key.ToString();
-            if (!name.EndsWith(":applied", StringComparison.Ordinal)
-                && !name.Contains($":{ShopEvent.Shop}}}", StringComparison.Ordinal))
-            {
-                states[name[prefix.Length..]] = new(
-                    (await database.HashGetAllAsync(key)).Where(field => field.Name != "~size")
-                        .ToDictionary(field => field.Name.ToString(), field => field.Value.ToString()),
-                    StringComparer.Ordinal);
-            }
-        }
-
-        return states;
     }
 
     private async Task<JsonElement> ActiveAsync(int after) => await Eventually.ReadAsync(
