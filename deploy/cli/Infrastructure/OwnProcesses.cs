@@ -50,14 +50,7 @@ internal sealed class OwnProcesses(string instance)
             .ToArray();
 
     /// <summary>The process that was started under a name, not the children that it started.</summary>
-    public OwnProcess? Find(string name)
-    {
-        var named = All().Where(process => process.Name == name && !process.IsKeeper).ToArray();
-        return named
-            .Where(process => named.All(other => other.Id != process.ParentId))
-            .OrderBy(process => process.StartTicks)
-            .FirstOrDefault();
-    }
+    public OwnProcess? Find(string name) => MainOf(All().Where(process => process.Name == name));
 
     /// <summary>Whether what has this name comes back when it ends.</summary>
     public bool ComesBack(string name) => All().Any(process => process.Name == name && process.IsKeeper);
@@ -147,7 +140,7 @@ internal sealed class OwnProcesses(string instance)
                 Signal(process, Kill);
             }
 
-            if (Find(name) is { } main && signalled.Add(main.Id))
+            if (MainOf(left) is { } main && signalled.Add(main.Id))
             {
                 Signal(main, signal);
             }
@@ -170,6 +163,14 @@ internal sealed class OwnProcesses(string instance)
 
             await Task.Delay(_poll, cancellation);
         }
+    }
+
+    private static OwnProcess? MainOf(IEnumerable<OwnProcess> family)
+    {
+        var started = family.Where(process => !process.IsKeeper).ToArray();
+        return started
+            .Where(process => started.All(other => other.Id != process.ParentId))
+            .MinBy(process => process.StartTicks);
     }
 
     private void Signal(OwnProcess process, int signal)

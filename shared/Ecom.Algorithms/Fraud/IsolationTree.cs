@@ -41,9 +41,7 @@ internal static class IsolationTree
     {
         var order = Enumerable.Range(0, features).ToArray();
         random.Shuffle(order);
-        return Array.Find(
-            [.. order.Where(feature => rows.Any(
-                row => table[(row * features) + feature] != table[(rows[0] * features) + feature])), -1],
-            _ => true);
+        return order.FirstOrDefault(
+            feature => rows.Any(row => table[(row * features) + feature] != table[(rows[0] * features) + feature]), -1);
     }
 }
