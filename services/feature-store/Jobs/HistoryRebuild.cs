@@ -27,6 +27,7 @@ internal sealed partial class HistoryRebuild(
 {
     // What comes together changes each entity once. An erasure waits for the groups under way.
     private const int EventsAtOnce = 20_000;
+    private const int EventsOfPage = 5_000;
 
     protected override async Task<long?> CompleteAsync(
         Generation lost, string epoch, CancellationToken cancellation)
@@ -59,7 +60,7 @@ internal sealed partial class HistoryRebuild(
             : (0, Guid.Empty);
         var filled = before + await PutInAsync(
             building,
-            history.MessagesAsync(kinds, from, after, cancellation),
+            history.MessagesAsync(kinds, from, after, EventsOfPage, cancellation),
             (done, last) => progress(new RebuildProgress(before + done, expected, mark + last)),
             cancellation);
 

@@ -68,19 +68,50 @@ internal sealed class EventHistory(NpgsqlDataSource database)
     }
 
     /// <summary>History message by message, in the order of their ids.</summary>
+    /// <remarks>
+    /// In pages, with nothing open in between: one long query would sort all history first, and keep PostgreSQL from
+    /// cleaning up any table until it ends. What is recorded meanwhile may be included.
+    /// </remarks>
     /// <param name="kinds">The kinds of events.</param>
     /// <param name="from">First instant that counts; identifications count from the beginning.</param>
     /// <param name="after">The message before the first; an empty id begins.</param>
+    /// <param name="page">Events that are read at once, and the rest of the last message.</param>
     /// <param name="cancellation">Ends the stream.</param>
-    public IAsyncEnumerable<RecordedMessage> MessagesAsync(
-        IEnumerable<ShopEventKind> kinds, DateTimeOffset from, Guid after, CancellationToken cancellation)
+    public async IAsyncEnumerable<RecordedMessage> MessagesAsync(
+        IEnumerable<ShopEventKind> kinds,
+        DateTimeOffset from,
+        Guid after,
+        int page,
+        [EnumeratorCancellation] CancellationToken cancellation)
     {
-        var command = CommandFor(
-            $"select {EventRow.Columns} from shop_events where {IsWanted} and message_id > $3 order by message_id",
-            kinds,
-            from);
-        command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = after });
-        return MessageRows.GroupAsync(command, cancellation);
+        const string Last = "select message_id from shop_events order by message_id desc limit 1";
+        const string EndOfPage = """
+            select least(@last, (
+                select message_id from shop_events where message_id > @after order by message_id offset @page limit 1))
+            """;
+
+        // "is true" keeps the planner from the index on kinds, which would be read whole for each page.
+        var sql = $"""
+            select {EventRow.Columns}
+            from shop_events
+            where ({IsWanted}) is true and message_id > $3 and message_id <= $4
+            order by message_id
+            """;
+
+        var last = await database.ExecuteScalarAsync<Guid?>(Last, null, cancellation) ?? after;
+        while (after != last)
+        {
+            var end = await database.ExecuteScalarAsync<Guid>(EndOfPage, new { after, last, page }, cancellation);
+            var command = CommandFor(sql, kinds, from);
+            command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = after });
+            command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = end });
+            foreach (var message in await MessageRows.GroupAsync(command, cancellation).ToListAsync(cancellation))
+            {
+                yield return message;
+            }
+
+            after = end;
+        }
     }
 
     /// <summary>The history of some entities of one kind, message by message, in the open transaction.</summary>

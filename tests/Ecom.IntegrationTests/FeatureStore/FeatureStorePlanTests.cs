@@ -108,5 +108,32 @@ public sealed class FeatureStorePlanTests(Backends backends)
         await AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync(Entry(), erased, default));
     }
 
+    [Fact]
+    public Task A_rebuild_reads_only_its_page() => AssertCheapAsync<EventHistory>(async history => await history
+        .MessagesAsync([ShopEventKind.ProductViewed], _now.AddYears(-1), Guid.Empty, Page, default).FirstAsync());
+
+    [Fact]
+    public async Task A_rebuild_gets_each_message_once_and_whole()
+    {
+        // Seven messages of 30 events over two months, behind all others; the fourth has none that is wanted.
+        await RunAsync("""
+            insert into shop_events (id, line, message_id, kind, at, backfill)
+            select gen_random_uuid(), 0, ('ffffffff-ffff-ffff-ffff-00000000000' || m)::uuid,
+                   case m when 4 then 'OrderPlaced' else 'ProductViewed' end, now() - interval '2 days' * i, false
+            from generate_series(1, 30) i, generate_series(1, 7) m
+            """);
+        IAsyncEnumerable<RecordedMessage> After(Guid message, int page) => Get<EventHistory>()
+            .MessagesAsync([ShopEventKind.ProductViewed], _now.AddYears(-1), message, page, default);
+
+        foreach (var page in new[] { 1, 29, 30, 50, 1_000 })
+        {
+            var read = await After(Guid.Parse("ffffffff-ffff-ffff-ffff-000000000001"), page).ToListAsync();
+            Assert.Equal("23567", string.Concat(read.Select(message => $"{message.MessageId}"[^1])));
+            Assert.All(read, message => Assert.Equal(30, message.Events.Count));
+        }
+
+        Assert.Empty(await After(Guid.AllBitsSet, Page).ToListAsync());
+    }
+
     private static InboxEntry Entry() => new("test", Guid.NewGuid());
 }

@@ -31,6 +31,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     private const int Usual = 20_000;
 
     private WebApplication _service = null!;
+    private LentVirtualHost _broker = null!;
 
     /// <summary>Rows of a table that grows: 20,000, or the multiple of it in <c>ECOM_TEST_PLAN_ROWS</c>.</summary>
     protected static int Many { get; } = int.Parse(
@@ -54,6 +55,8 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     /// <inheritdoc />
     public async Task InitializeAsync()
     {
+        _broker = await backends.BorrowVirtualHostAsync("plans");
+
         // Without triggers and checks of foreign keys, which take their time for each row.
         var database = await backends.CreateFilledDatabaseAsync(
             schema, $"set session_replication_role = replica; {Fill}; analyze;");
@@ -64,7 +67,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
         {
             ["ConnectionStrings:Postgres"] = database.ConnectionString,
             ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
-            ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+            ["ConnectionStrings:RabbitMq"] = _broker.Address.ToString(),
             ["Services:Training"] = AbsentService.Address,
             ["Privacy:HashKey"] = Convert.ToBase64String(new byte[32]),
         });
@@ -77,6 +80,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     public async Task DisposeAsync()
     {
         await _service.DisposeAsync();
+        _broker.Dispose();
         await Database.DisposeAsync();
         Plans.Dispose();
 
