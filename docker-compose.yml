@@ -75,11 +75,14 @@ services:
     image: redis:7
     restart: unless-stopped
     logging: *logging
-    command: ["sh", "-c", "exec redis-server --requirepass \"$$REDISCLI_AUTH\" --appendonly yes --auto-aof-rewrite-percentage 200 --rdbcompression no --maxmemory-policy noeviction"]
+    command: >-
+      sh /ecom/redis.sh redis-server
+      --appendonly yes --auto-aof-rewrite-percentage 200 --rdbcompression no --maxmemory-policy noeviction
     environment:
       REDISCLI_AUTH: "${REDIS_PASSWORD:?run deploy/compose/secrets.sh first}"
     volumes:
       - redis:/data
+      - ./deploy/compose/redis.sh:/ecom/redis.sh:ro
     healthcheck:
       test: ["CMD-SHELL", "redis-cli ping | grep -q PONG"]
       interval: 3s

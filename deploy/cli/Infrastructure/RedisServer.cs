@@ -33,11 +33,32 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
         await WaitAsync(_ => AnswersAsync());
 
         Task WaitAsync(Func<CancellationToken, Task<bool>> until) =>
-            ServerStart.WaitAsync(instance, Name, until, () => LaunchAsync(cancellation), cancellation);
+            ServerStart.WaitAsync(instance, Name, until, () => RelaunchAsync(cancellation), cancellation);
     }
 
     public Task StopAsync(CancellationToken cancellation) =>
         instance.Processes.StopAsync(Name, OwnProcesses.Terminate, _patience, cancellation);
+
+    // It refuses a file that ends in an unfinished write. The services restore what is cut off.
+    private async Task RelaunchAsync(CancellationToken cancellation)
+    {
+        const string CutOff = """
+            cd "$1/appendonlydir" || exit
+            tail -n 1 appendonly.aof.manifest >last.manifest
+            echo y | redis-check-aof --fix last.manifest
+            rm last.manifest
+            """;
+
+        if (instance.LogTail(Name, lines: 3).Contains("redis-check-aof", StringComparison.Ordinal))
+        {
+            var folder = await _account.FolderAsync(instance, Name, cancellation);
+            var command = _account.Command("sh", "-c", CutOff, "sh", folder);
+            var said = await ExternalCommand.RunAsync(command[0], command.Skip(1), cancellation);
+            await File.AppendAllLinesAsync(instance.LogOf(Name), [said], cancellation);
+        }
+
+        await LaunchAsync(cancellation);
+    }
 
     private async Task LaunchAsync(CancellationToken cancellation)
     {
@@ -96,6 +117,8 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
         set-proc-title no
         appendonly {(durable ? "yes" : "no")}
         appendfsync everysec
+        # By itself it would leave half a transaction in the file, and execute that at the next start.
+        aof-load-truncated no
         # Writing the file again takes a core for seconds: seldom, and without packing it.
         auto-aof-rewrite-percentage 200
         rdbcompression no

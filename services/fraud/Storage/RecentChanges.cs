@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
 using Ecom.ServiceDefaults.Storage;
@@ -18,6 +19,7 @@ internal sealed class RecentChanges(NpgsqlDataSource database, FeatureWriter wri
 {
     // One or two positions are drawn a second, none while Redis is away: what a crash or a fail-over costs is less.
     private const int Kept = 300;
+    private const int DeltasAtOnce = 500;
 
     private static readonly JsonSerializerOptions _json =
         new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
@@ -64,15 +66,23 @@ internal sealed class RecentChanges(NpgsqlDataSource database, FeatureWriter wri
             Parameters = { new NpgsqlParameter<long> { TypedValue = from } },
         };
         await using var row = await command.ExecuteReaderAsync(cancellation);
-        var done = 0L;
+        var (done, deltas) = (0L, new List<EntityDelta>());
         while (await row.ReadAsync(cancellation))
         {
             var messages = JsonSerializer.Deserialize<Message[]>(row.GetFieldValue<byte[]>(1), _json)!;
             var set = row.GetBoolean(0) ? FraudFeatures.Outcomes : writer.Set;
-            await store.ApplyAsync(set.Fold(messages), cancellation);
+
+            // Folded row by row: a message that was tried twice is in two of them.
+            deltas.AddRange(set.Fold(messages));
             done += messages.Length;
+            if (deltas.Count >= DeltasAtOnce)
+            {
+                await store.ApplyAsync(deltas, cancellation);
+                deltas.Clear();
+            }
         }
 
+        await store.ApplyAsync(deltas, cancellation);
         return done;
     }
 

@@ -66,6 +66,9 @@ internal sealed partial class ListRepair(
 
             await generations.MarkWholeAsync(lost.Number, CompactList.InEpoch(epoch), cancellation);
             LogRepaired(lost.Number, written.Count);
+
+            // At once: until then another crash would cost all lists.
+            await KeepPositionAsync(lost, epoch, cancellation);
         }
 
         return true;

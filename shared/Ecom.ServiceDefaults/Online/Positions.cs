@@ -49,8 +49,8 @@ public sealed partial class Positions(
     /// <param name="cancellation">Ends the query.</param>
     /// <returns>
     /// Null if applying what came after it is not enough: a primary has none of the epoch in which the generation was
-    /// whole, or Redis crashed again during the repair; slots were moved; the database has not reached it, because it
-    /// was restored; a customer was erased since, and would come back.
+    /// whole, or one that is not strict crashed again during the repair; slots were moved; the database has not reached
+    /// it, because it was restored; a customer was erased since, and would come back.
     /// </returns>
     public async Task<long?> FindAsync(Generation lost, string epoch, CancellationToken cancellation)
     {
@@ -66,16 +66,18 @@ public sealed partial class Positions(
             return null;
         }
 
-        var noted = await ReadAsync(lost, await epochs.ReadPrimariesAsync());
+        var now = await epochs.ReadPrimariesAsync();
+        var noted = await ReadAsync(lost, now);
         var (position, greatest) = (noted.Min(one => one.Position), noted.Max(one => one.Position));
-        if (noted.Any(one => one.Whole != whole || (one.Repaired ?? epoch) != epoch)
+        if (!noted.All(one => one.Holds(whole, epoch))
             || !await database.ExecuteScalarAsync<bool>(IsUsable, new { position, greatest }, cancellation))
         {
             return null;
         }
 
-        await Task.WhenAll(noted.Select(one => redis.GetDatabase().StringSetAsync(
-            one.Key, $"{one.Position} {whole} {epoch}", expiry: null, keepTtl: true)));
+        var areStrict = await Task.WhenAll(now.Primaries.Select(primary => primary.IsStrictAsync()));
+        await Task.WhenAll(noted.Zip(areStrict, (one, isStrict) => redis.GetDatabase().StringSetAsync(
+            one.Key, $"{one.Position} {whole} {epoch}{(isStrict ? " strict" : "")}", expiry: null, keepTtl: true)));
         return position;
     }
 
@@ -121,16 +123,27 @@ public sealed partial class Positions(
 
     private async Task<Noted> ReadAsync(RedisKey key) =>
         ((string?)await redis.GetDatabase().StringGetAsync(key))?.Split(' ') is [var position, var whole, .. var rest]
-            ? new Noted(key, long.Parse(position, CultureInfo.InvariantCulture), whole, rest.FirstOrDefault())
-            : new Noted(key, 0, null, null);
+            ? new Noted(key, long.Parse(position, CultureInfo.InvariantCulture), whole, rest)
+            : new Noted(key, 0, null, []);
 
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "Generation {Generation} holds more than the database, which was restored: replacing it")]
     private partial void LogAhead(int generation);
 
-    // A position, the epoch in which it was noted, and that in which a repair began from it.
-    private sealed record Noted(RedisKey Key, long Position, string? Whole, string? Repaired);
+    // A position and an epoch in which the generation was whole. If a repair began from it: the epoch of that repair,
+    // and whether the primary was strict then.
+    private sealed record Noted(RedisKey Key, long Position, string? Whole, string[] Repair)
+    {
+        public bool Holds(string whole, string now) => Repair switch
+        {
+            [] => Whole == whole,
+
+            // It crashed again, during that repair or before the next position.
+            [var repaired, "strict"] => Whole == whole || repaired == whole,
+            _ => Whole == whole && Repair[0] == now,
+        };
+    }
 
     private sealed record Drawn
     {

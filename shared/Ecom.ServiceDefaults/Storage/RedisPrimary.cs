@@ -10,18 +10,22 @@ namespace Ecom.ServiceDefaults.Storage;
 /// <param name="Marker">What the marker held.</param>
 internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, RedisKey MarkerKey, string Marker)
 {
-    // Answers 1 when it is noted, 2 when the append-only file must be rewritten before, else 0.
+    private const int Noted = 1;
+    private const int NeedsRewrite = 2;
+    private const int AwaitsRewrite = 3;
+
+    // Answers one of the above, or 0 in another epoch. The last argument says that the file needs no rewrite.
     private const string Note = """
         local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')
         if run ~= ARGV[1] or redis.call('GET', KEYS[1]) ~= ARGV[2] then return 0 end
         local held = redis.call('GET', KEYS[2])
-        if not held or string.match(held, '^%d+ (%S+)$') ~= ARGV[3] then
+        if ARGV[6] == '0' and string.match(held or '', '^%d+ (%S+)$') ~= ARGV[3] then
             local file = redis.call('INFO', 'persistence')
             local function says(what) return string.find(file, what, 1, true) end
             if says('aof_enabled:1') and says('aof_last_rewrite_time_sec:-1') then
-                return says('aof_rewrite_in_progress:0') and 2 or 0
+                return says('aof_rewrite_in_progress:0') and 2 or 3
             elseif says('aof_enabled:1') and not says('aof_last_bgrewrite_status:ok') then
-                return 0
+                return 3
             end
         end
         redis.call('SET', KEYS[2], ARGV[4] .. ' ' .. ARGV[3], 'PX', ARGV[5])
@@ -33,8 +37,8 @@ internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, R
     /// finds the epoch there later knows that this primary holds all that was written to it before, each once.
     /// </summary>
     /// <remarks>
-    /// Redis that finds its file cut off inside a transaction leaves the beginning of that in it, and executes it at
-    /// the next start after all. So nothing is noted until such a file was rewritten, which this asks for.
+    /// Unless it <see cref="IsStrictAsync">is strict</see>, nothing is noted after a crash until its file was
+    /// rewritten, which this asks for.
     /// </remarks>
     /// <param name="key">A key of the service that ends with <see cref="Suffix"/>.</param>
     /// <param name="number">The number.</param>
@@ -43,13 +47,42 @@ internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, R
     /// <returns>Whether it was noted.</returns>
     public async Task<bool> NoteAsync(RedisKey key, long number, TimeSpan lifetime, string epoch)
     {
-        var answer = (int)await Server.Multiplexer.GetDatabase().ScriptEvaluateAsync(
-            Note, [MarkerKey, key], [Run, Marker, epoch, number, (long)lifetime.TotalMilliseconds]);
-        if (answer != 2)
+        var answer = await TryAsync(isStrict: false);
+        if (answer is NeedsRewrite or AwaitsRewrite && await IsStrictAsync())
         {
-            return answer == 1;
+            answer = await TryAsync(isStrict: true);
         }
 
+        if (answer == NeedsRewrite)
+        {
+            await BeginRewriteAsync();
+        }
+
+        return answer == Noted;
+
+        async Task<int> TryAsync(bool isStrict) => (int)await Server.Multiplexer.GetDatabase().ScriptEvaluateAsync(
+            Note, [MarkerKey, key], [Run, Marker, epoch, number, (long)lifetime.TotalMilliseconds, isStrict]);
+    }
+
+    /// <summary>Whether it refuses to start with a file that was cut off; false if it does not say.</summary>
+    /// <remarks>
+    /// Otherwise, Redis that finds its file cut off inside a transaction leaves the start of that in it, and executes
+    /// it at the next start after all.
+    /// </remarks>
+    public async Task<bool> IsStrictAsync()
+    {
+        try
+        {
+            return await Server.ConfigGetAsync("aof-load-truncated") is [{ Value: "no" }];
+        }
+        catch (Exception refused) when (refused is RedisServerException or RedisCommandException)
+        {
+            return false;
+        }
+    }
+
+    private async Task BeginRewriteAsync()
+    {
         try
         {
             await Server.ExecuteAsync("BGREWRITEAOF");
@@ -58,8 +91,6 @@ internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, R
         {
             // Another service was quicker, or it is not permitted.
         }
-
-        return false;
     }
 }
 

@@ -15,6 +15,7 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
 
     private readonly Backends _backends = new();
     private readonly ConsumedMessages _messages = new();
+    private LentVirtualHost _broker = null!;
 
     internal ServiceHost First { get; private set; } = null!;
 
@@ -25,12 +26,13 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
     public async Task InitializeAsync()
     {
         await _backends.InitializeAsync();
+        _broker = await _backends.BorrowVirtualHostAsync("feature-store");
         Database = await _backends.CreateDatabaseAsync("feature_store");
         var configuration = new Dictionary<string, string?>
         {
             ["ConnectionStrings:Postgres"] = Database.ConnectionString,
             ["ConnectionStrings:Redis"] = await _backends.CreateRedisDatabaseAsync(),
-            ["ConnectionStrings:RabbitMq"] = (await _backends.CreateVirtualHostAsync()).ToString(),
+            ["ConnectionStrings:RabbitMq"] = _broker.Address.ToString(),
         };
         First = await StartAsync(configuration);
         Second = await StartAsync(configuration);
@@ -40,6 +42,7 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
     {
         await First.DisposeAsync();
         await Second.DisposeAsync();
+        _broker.Dispose();
         await _backends.DisposeAsync();
     }
 

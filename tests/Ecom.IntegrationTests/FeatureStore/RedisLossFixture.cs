@@ -27,6 +27,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
     private readonly Dictionary<EntityKey, EntityState> _expected = [];
     private string _redis = null!;
     private int _sent;
+    private LentVirtualHost _broker = null!;
 
     protected static DateTimeOffset Now { get; } = TimeProvider.System.GetUtcNow();
 
@@ -40,6 +41,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
 
     public async Task InitializeAsync()
     {
+        _broker = await backends.BorrowVirtualHostAsync("feature-store");
         _redis = await StartRedisAsync(backends);
         Database = await backends.CreateDatabaseAsync("feature_store");
         await MakeFirstGenerationAsync();
@@ -50,6 +52,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
     {
         Client.Dispose();
         await Store.DisposeAsync();
+        _broker.Dispose();
     }
 
     /// <returns>StackExchange.Redis configuration.</returns>
@@ -64,7 +67,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
             {
                 ["ConnectionStrings:Postgres"] = Database.ConnectionString,
                 ["ConnectionStrings:Redis"] = _redis + ",connectTimeout=1000,asyncTimeout=1000",
-                ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+                ["ConnectionStrings:RabbitMq"] = _broker.Address.ToString(),
             });
         Client = Store.CreateClient(Scopes.Admin);
     }

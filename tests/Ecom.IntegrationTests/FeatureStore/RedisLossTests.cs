@@ -6,6 +6,7 @@ using Dapper;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Features;
+using Ecom.ServiceDefaults.Online;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -130,10 +131,35 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     }
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    public async Task Whatever_beginning_of_its_file_is_left_the_rest_is_found(int seed)
+    [InlineData("", true)]
+    [InlineData("aof-load-truncated yes", false)]
+    [InlineData("rename-command CONFIG \"\"", false)]
+    public async Task A_second_crash_before_the_next_position_is_repaired_if_the_file_is_known_to_be_sound(
+        string settings, bool isRepaired)
     {
+        _redis.Configure(settings);
+        await PublishAsync(20);
+        await PositionAsync();
+        await Store.Services.GetRequiredService<Positions>().StopAsync(default);
+        await _redis.KillAsync();
+        await _redis.StartAsync();
+        Assert.Equal(1, await EqualsExpectedAsync());
+        var repaired = _redis.ReadFiles();
+        await PublishAsync(20);
+        await RecordedAsync();
+        await _redis.KillAsync();
+        _redis.ReplaceFiles(repaired);
+        await _redis.StartAsync();
+
+        Assert.Equal(isRepaired, await EqualsExpectedAsync() == 1);
+    }
+
+    [Theory]
+    [InlineData(1, "")]
+    [InlineData(2, "aof-load-truncated yes")]
+    public async Task Whatever_beginning_of_its_file_is_left_the_rest_is_found(int seed, string settings)
+    {
+        _redis.Configure(settings);
         var random = new Random(seed);
         for (var round = 0; round < 3; round++)
         {
@@ -147,7 +173,9 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
             var left = random.Next(files[last].Length);
             files[last] = files[last][..left];
             var generation = Active.Number;
-            var position = Encoding.UTF8.GetBytes($"feature-store:g{generation}:position");
+
+            // A position ends with its epoch. The file may reach back to earlier ones.
+            var position = Encoding.UTF8.GetBytes($" {Active.Epoch}\r\n");
             var hasPosition = files[last].AsSpan(0, Math.Max(0, left - 200)).IndexOf(position) >= 0;
             _redis.ReplaceFiles(files);
             await _redis.StartAsync();

@@ -14,6 +14,7 @@ public class FraudFixture : IAsyncLifetime
 {
     private readonly Backends _backends = new();
     private readonly TeamQueue _team = new();
+    private LentVirtualHost _broker = null!;
 
     /// <summary>Rules by which some customers on one device are enough for an alert, at any hour.</summary>
     public static IReadOnlyDictionary<string, string?> StrictRules { get; } = new Dictionary<string, string?>
@@ -42,12 +43,13 @@ public class FraudFixture : IAsyncLifetime
     public async Task InitializeAsync()
     {
         await _backends.InitializeAsync();
+        _broker = await _backends.BorrowVirtualHostAsync("fraud");
         Database = await _backends.CreateDatabaseAsync("fraud");
         var configuration = new Dictionary<string, string?>(Settings)
         {
             ["ConnectionStrings:Postgres"] = Database.ConnectionString,
             ["ConnectionStrings:Redis"] = await _backends.CreateRedisDatabaseAsync(),
-            ["ConnectionStrings:RabbitMq"] = (await _backends.CreateVirtualHostAsync()).ToString(),
+            ["ConnectionStrings:RabbitMq"] = _broker.Address.ToString(),
         };
         First = await StartAsync(configuration);
         Second = await StartAsync(configuration);
@@ -58,6 +60,7 @@ public class FraudFixture : IAsyncLifetime
     {
         await First.DisposeAsync();
         await Second.DisposeAsync();
+        _broker.Dispose();
         await _backends.DisposeAsync();
         _team.Dispose();
     }

@@ -27,6 +27,7 @@ public sealed class ModelFixture : IAsyncLifetime
     private readonly ConcurrentQueue<object> _heard = [];
     private WebApplication _training = null!;
     private int _challenger;
+    private LentVirtualHost _broker = null!;
 
     internal ServiceHost First { get; private set; } = null!;
 
@@ -37,13 +38,14 @@ public sealed class ModelFixture : IAsyncLifetime
     public async Task InitializeAsync()
     {
         await _backends.InitializeAsync();
+        _broker = await _backends.BorrowVirtualHostAsync("fraud");
         Database = await _backends.CreateDatabaseAsync("fraud");
         await StartTrainingAsync();
         var configuration = new Dictionary<string, string?>(FraudFixture.StrictRules)
         {
             ["ConnectionStrings:Postgres"] = Database.ConnectionString,
             ["ConnectionStrings:Redis"] = await _backends.CreateRedisDatabaseAsync(),
-            ["ConnectionStrings:RabbitMq"] = (await _backends.CreateVirtualHostAsync()).ToString(),
+            ["ConnectionStrings:RabbitMq"] = _broker.Address.ToString(),
             ["Services:Training"] = _training.Urls.First(),
             ["Storage:Path"] = _storage,
             ["Fraud:Model:CheckInterval"] = "00:00:00.300",
@@ -66,6 +68,7 @@ public sealed class ModelFixture : IAsyncLifetime
     {
         await First.DisposeAsync();
         await Second.DisposeAsync();
+        _broker.Dispose();
         await _training.DisposeAsync();
         await _backends.DisposeAsync();
         Directory.Delete(_storage, recursive: true);

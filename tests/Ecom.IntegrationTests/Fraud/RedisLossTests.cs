@@ -37,12 +37,14 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     private OwnRedis _server = null!;
     private ConnectionMultiplexer _redis = null!;
     private HttpClient _client = null!;
+    private LentVirtualHost _broker = null!;
 
     private Generation Active => _fraud.Services.GetRequiredService<Generations>().Active;
 
     public async Task InitializeAsync()
     {
-        var broker = (await backends.CreateVirtualHostAsync()).ToString();
+        _broker = await backends.BorrowVirtualHostAsync("fraud");
+        var broker = _broker.Address.ToString();
         _ingestion = await ServiceHost.StartAsync(
             builder => builder.AddIngestion(),
             app => app.MapIngestion(),
@@ -78,6 +80,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         _client.Dispose();
         await _fraud.DisposeAsync();
         await _ingestion.DisposeAsync();
+        _broker.Dispose();
         await _redis.DisposeAsync();
     }
 

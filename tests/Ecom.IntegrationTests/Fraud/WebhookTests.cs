@@ -30,9 +30,11 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     private TestDatabase _database = null!;
     private HttpClient _client = null!;
     private bool _isFailing = true;
+    private LentVirtualHost _broker = null!;
 
     public async Task InitializeAsync()
     {
+        _broker = await backends.BorrowVirtualHostAsync("fraud");
         var builder = WebApplication.CreateBuilder();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
@@ -51,7 +53,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
             {
                 ["ConnectionStrings:Postgres"] = _database.ConnectionString,
                 ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
-                ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+                ["ConnectionStrings:RabbitMq"] = _broker.Address.ToString(),
                 ["Fraud:Webhooks:AllowLoopback"] = "true",
             });
         _client = _fraud.CreateClient(Scopes.Fraud);
@@ -61,6 +63,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     {
         await _hanging.CancelAsync();
         await _fraud.DisposeAsync();
+        _broker.Dispose();
         await _receiver.DisposeAsync();
     }
 

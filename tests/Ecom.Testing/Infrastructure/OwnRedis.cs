@@ -35,6 +35,9 @@ public sealed class OwnRedis
         await _server.StartAsync(default);
     }
 
+    /// <summary>From the next start on, it has these further lines in its configuration.</summary>
+    public void Configure(string settings) => _server = new RedisServer(_instance, durable: true, settings);
+
     /// <summary>Starts it for the first time as a node of a cluster, without slots and alone.</summary>
     /// <param name="password">That of all nodes.</param>
     /// <returns>Its port for clients, and that for other nodes.</returns>
@@ -43,7 +46,7 @@ public sealed class OwnRedis
         var port = await _instance.Ports.ForAsync(RedisServer.Name, default);
         var busPort = await _instance.Ports.ForAsync(Bus, default);
         _instance.SetSecret(RedisServer.Name, password);
-        _server = new RedisServer(_instance, durable: true, $"""
+        Configure($"""
             cluster-enabled yes
             cluster-port {busPort}
             masterauth {password}
