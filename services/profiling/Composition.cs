@@ -73,6 +73,7 @@ internal static class Composition
         builder.Services.AddSingleton<ReturnedIds>();
         builder.Services.AddSingleton<ProfileStore>();
         builder.Services.AddSingleton<ProfileCache>();
+        builder.Services.AddSingleton<ProfileRepair>();
         builder.Services.AddSingleton<SegmentStore>();
         builder.Services.AddSingleton<InterestStore>();
         builder.Services.AddSingleton<AudienceMembers>();

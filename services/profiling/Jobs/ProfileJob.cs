@@ -2,22 +2,20 @@ using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Segments;
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Storage;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Jobs;
 
 /// <summary>
 /// Makes changed profiles again, batch by batch; a batch that fails stays marked and is done again. All are made when
-/// another segmentation serves, when a day of the shop went by, and when Redis may have lost some. What an import
+/// another segmentation serves, when a day of the shop went by, and when Redis lost its files. What an import
 /// changes is made in one pass when the import is through. Audiences follow, and so do predictions of all customers.
 /// </summary>
 internal sealed class ProfileJob(
     ChangedCustomers customers,
     ProfileStore profiles,
     ProfileCache cache,
-    Erasure erasure,
-    RedisEpoch epochs,
+    ProfileRepair repair,
     SegmentStore store,
     CurrentSegments segments,
     AudienceClock audiences,
@@ -42,7 +40,6 @@ internal sealed class ProfileJob(
     private DateTimeOffset _visitsAt;
     private DateTimeOffset _levelledAt;
     private DateTimeOffset _prunedAt;
-    private string? _epoch;
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
@@ -69,19 +66,7 @@ internal sealed class ProfileJob(
             _assigning = served;
         }
 
-        // A profile that lost its last change looks like any other.
-        if (await epochs.TryReadAsync() is { } epoch && epoch != _epoch)
-        {
-            if (await customers.AreLostAsync(epoch, cancellation))
-            {
-                // Before the new epoch is noted, so that a failure here is tried again.
-                await erasure.EraseAgainAsync(cancellation);
-                await customers.MarkLostAsync(epoch, cancellation);
-            }
-
-            _epoch = epoch;
-        }
-
+        await repair.FollowAsync(cancellation);
         var isImportThrough = await customers.IsImportThroughAsync(
             options.Value.ImportPause, _longestImport, cancellation);
         if (isImportThrough != false)

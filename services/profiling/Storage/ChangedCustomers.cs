@@ -20,21 +20,6 @@ internal sealed class ChangedCustomers(NpgsqlDataSource database)
     public Task<bool> IsAnyMarkedAsync(CancellationToken cancellation) => database.ExecuteScalarAsync<bool>(
         "select min(customer_id) is not null from changed_customers", null, cancellation);
 
-    /// <summary>Whether profiles were made for another life of Redis.</summary>
-    public Task<bool> AreLostAsync(string epoch, CancellationToken cancellation) => database.ExecuteScalarAsync<bool>(
-        "select redis_epoch is distinct from @epoch from audience_clock", new { epoch }, cancellation);
-
-    /// <summary>Marks every customer for a new life of Redis.</summary>
-    public async Task MarkLostAsync(string epoch, CancellationToken cancellation)
-    {
-        const string Sql = """
-            with noted as (update audience_clock set redis_epoch = @epoch)
-            insert into changed_customers (customer_id, live, visit) select customer_id, false, false from customers
-            """;
-
-        await database.ExecuteAsync(Sql, new { epoch }, cancellation, timeoutSeconds: 0);
-    }
-
     /// <summary>
     /// Marks every customer with orders, once when the shop's newest order is of another day: time has passed in the
     /// shop, and with it their recency changed.

@@ -85,7 +85,8 @@ internal static class ProfileTable
                     spent = excluded.spent, refunded = excluded.refunded, first_order_at = excluded.first_order_at,
                     last_order_at = excluded.last_order_at, recency_days = excluded.recency_days,
                     age_days = excluded.age_days, last_seen_at = excluded.last_seen_at, views = excluded.views,
-                    carts = excluded.carts, traits = excluded.traits, interests = excluded.interests
+                    carts = excluded.carts, traits = excluded.traits, interests = excluded.interests,
+                    redis_position = excluded.redis_position
                 returning *
             )
             select made.*, segment, segment_version, segment_since

@@ -64,7 +64,8 @@ internal sealed class ScoredCustomers(NpgsqlDataSource database)
             set model_version = excluded.model_version, buys_30_days = excluded.buys_30_days,
                 buys_90_days = excluded.buys_90_days, expected_spend = excluded.expected_spend,
                 at_risk = excluded.at_risk, expected_orders = excluded.expected_orders,
-                lifetime_value = excluded.lifetime_value, active = excluded.active, made_at = excluded.made_at
+                lifetime_value = excluded.lifetime_value, active = excluded.active, made_at = excluded.made_at,
+                redis_position = excluded.redis_position
             """;
 
         if (scored.Count == 0)

@@ -13,7 +13,7 @@ public sealed class ReplicaTests(Backends backends) : IClassFixture<Backends>
     [
         "recommendation:popular", "recommendation:trending", "recommendation:segments",
         "feature-store:marker", "fraud:marker", "profiling:marker", "recommendation:marker",
-        "feature-store:g1:position", "fraud:g1:position",
+        "feature-store:g1:position", "fraud:g1:position", "profiling:position",
     ];
 
     [Fact]
