@@ -90,6 +90,7 @@ internal sealed class RestartBench(
             ["readySeconds"] = MedianOf(all, round => round.Ready),
             ["wholeSeconds"] = MedianOf(all, round => round.Whole),
             ["redisWholeSeconds"] = MedianOf(all, round => round.RedisWhole),
+            ["redisWholeAgainSeconds"] = MedianOf(all, round => round.RedisWholeAgain),
             ["compared"] = verified.Compared,
             ["off"] = verified.Differences.Count,
             ["comparedWithRebuild"] = bits.Compared,
@@ -105,13 +106,15 @@ internal sealed class RestartBench(
             ["readySeconds"] = FootprintBench.Ready,
             ["wholeSeconds"] = new(5, 2, AtLeast: false),
             ["redisWholeSeconds"] = new(5, 2, AtLeast: false),
+            ["redisWholeAgainSeconds"] = new(5, 2, AtLeast: false),
             ["off"] = new(0, 0, AtLeast: false),
             ["differing"] = new(0, 0, AtLeast: false),
         },
         Notes =
         [
             "readySeconds: from starting until every service is ready; wholeSeconds: from then until no answer "
-                + "is degraded; redisWholeSeconds: the same from killing Redis, with 500 events/s.",
+                + "is degraded; redisWholeSeconds: the same from killing Redis, with 500 events/s, while the "
+                + "services still compile their code; redisWholeAgainSeconds: from a second kill soon after.",
         ],
     };
 
@@ -124,17 +127,24 @@ internal sealed class RestartBench(
         var ready = watch.Elapsed;
         await whole.WaitAsync(cancellation);
         var wholeAfter = watch.Elapsed - ready - Wholeness.Stable;
+        var first = await KillRedisAsync(system, whole, cancellation);
+        await new Backlog(client).DrainAsync(_ => { }, cancellation);
+        var second = await KillRedisAsync(system, whole, cancellation);
+        return new Round(ready.TotalSeconds, wholeAfter.TotalSeconds, first.TotalSeconds, second.TotalSeconds);
+    }
 
+    private async Task<TimeSpan> KillRedisAsync(EcomSystem system, Wholeness whole, CancellationToken cancellation)
+    {
         // With ids of its own, or ingestion would drop it as duplicates of the round before.
         var load = SendAsync(RandomNumberGenerator.GetHexString(8, lowercase: true), _load, cancellation);
         await Task.Delay(TimeSpan.FromSeconds(2), cancellation);
-        watch.Restart();
+        var watch = Stopwatch.StartNew();
         await instance.Processes.StopAsync(RedisServer.Name, OwnProcesses.Kill, TimeSpan.Zero, cancellation);
         await system.StartAgainAsync(RedisServer.Name, cancellation);
         await whole.WaitAsync(cancellation);
         var redis = watch.Elapsed - Wholeness.Stable;
         await load;
-        return new Round(ready.TotalSeconds, wholeAfter.TotalSeconds, redis.TotalSeconds);
+        return redis;
     }
 
     private async Task SendAsync(string run, IngestOptions options, CancellationToken cancellation)
@@ -148,10 +158,11 @@ internal sealed class RestartBench(
 
     private sealed record Bits(int Compared, int Differing);
 
-    private sealed record Round(double Ready, double Whole, double RedisWhole)
+    private sealed record Round(double Ready, double Whole, double RedisWhole, double RedisWholeAgain)
     {
         public override string ToString() => string.Create(
             CultureInfo.InvariantCulture,
-            $"ready after {Ready:N1} s, whole {Whole:N1} s later; whole {RedisWhole:N1} s after Redis was killed");
+            $"ready after {Ready:N1} s, whole {Whole:N1} s later; "
+                + $"whole {RedisWhole:N1} s and {RedisWholeAgain:N1} s after two kills of Redis");
     }
 }

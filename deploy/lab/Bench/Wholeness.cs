@@ -43,17 +43,15 @@ internal sealed class Wholeness(SystemClient client, string customer, TimeProvid
         client.TryPostAsync(
             "fraud", "/v1/assess", new { paymentId = payment, amount = 100, currency = "GBP" }, cancellation);
 
-    private async Task<bool> HoldsAsync(CancellationToken cancellation)
-    {
-        var ready = await Task.WhenAll(
-            ServiceDefinition.All.Select(service => client.IsReadyAsync(service.Name, cancellation)));
-        return ready.All(one => one)
-            && !IsDegraded(await ReadFeaturesAsync(client, customer, cancellation))
-            && !IsDegraded(await AssessAsync(client, $"{Probes.Prefix}{Guid.CreateVersion7()}", cancellation))
-            && !IsDegraded(await client.TryGetAsync("profiling", $"/v1/customers/{customer}/profile", cancellation))
-            && HasLists(await client.TryGetAsync(
-                "recommendation", $"/v1/recommendations?customerId={customer}&preview=true", cancellation));
-    }
+    // Readiness last: asking all services for it ten times a second would slow down the recovery that is timed.
+    private async Task<bool> HoldsAsync(CancellationToken cancellation) =>
+        !IsDegraded(await ReadFeaturesAsync(client, customer, cancellation))
+        && !IsDegraded(await AssessAsync(client, $"{Probes.Prefix}{Guid.CreateVersion7()}", cancellation))
+        && !IsDegraded(await client.TryGetAsync("profiling", $"/v1/customers/{customer}/profile", cancellation))
+        && HasLists(await client.TryGetAsync(
+            "recommendation", $"/v1/recommendations?customerId={customer}&preview=true", cancellation))
+        && (await Task.WhenAll(
+            ServiceDefinition.All.Select(service => client.IsReadyAsync(service.Name, cancellation)))).All(one => one);
 
     // A shop without a model has lost nothing.
     private static bool HasLists(JsonNode? answer) =>
