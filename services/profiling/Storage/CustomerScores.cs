@@ -1,12 +1,11 @@
 using Ecom.Algorithms.Customers;
 using Ecom.Profiling.Predictions;
 using Ecom.ServiceDefaults.Privacy;
-using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Tells what customers will do, and keeps it: table <c>predictions</c>.</summary>
+/// <summary>Predicts what customers will do, and stores it: table <c>predictions</c>.</summary>
 internal sealed class CustomerScores(
     NpgsqlDataSource database,
     ErasedIds erased,
@@ -27,14 +26,16 @@ internal sealed class CustomerScores(
     public async Task<IReadOnlyDictionary<string, ScoredCustomer>> ScoreAsync(
         NpgsqlConnection connection, IReadOnlyCollection<string> customerIds, CancellationToken cancellation)
     {
-        const string Forget = "delete from predictions where customer_id = any(@gone)";
-
         var (bought, lasting, now) = (purchases.Served, lifetimes.Models, clock.GetUtcNow());
-        if (bought is null && lasting is null)
+        var stored = bought is null ? await ScoredCustomers.FindAsync(connection, customerIds, cancellation) : [];
+        if (bought is null && lasting is null && stored.Count == 0)
         {
             return new Dictionary<string, ScoredCustomer>();
         }
 
+        // After a start, models may not be loaded yet. What they predicted stays, or audiences would lose members.
+        var kept = stored.Where(one => one.ModelVersion is not null || lifetimes.Last is null)
+            .ToDictionary(one => one.CustomerId);
         var since = PredictionStore.SinceOf(now);
         var pasts = (await CustomerPasts.ReadAsync(connection, customerIds, since, cancellation)).ToArray();
         var scored = new ScoredCustomer?[pasts.Length];
@@ -42,13 +43,14 @@ internal sealed class CustomerScores(
             0,
             pasts.Length,
             new ParallelOptions { MaxDegreeOfParallelism = pasts.Length < WorthThreads ? 1 : -1 },
-            at => scored[at] = Score(pasts[at].Key, pasts[at].Value, bought, lasting, now));
+            at => scored[at] = kept.GetValueOrDefault(pasts[at].Key)
+                ?? Score(pasts[at].Key, pasts[at].Value, bought, lasting, now));
         var found = scored.OfType<ScoredCustomer>().ToDictionary(one => one.CustomerId);
         await ScoredCustomers.SaveAsync(connection, found.Values, cancellation);
         var gone = customerIds.Where(id => !found.ContainsKey(id)).ToArray();
         if (gone.Length > 0)
         {
-            await connection.ExecuteAsync(Forget, new { gone }, cancellation);
+            await cache.DeletePredictionsAsync(await ScoredCustomers.DeleteAsync(connection, gone, cancellation));
         }
 
         return found;

@@ -60,6 +60,9 @@ internal sealed class ProfileCache(IConnectionMultiplexer redis)
             scored.Select(one => database.StringSetAsync(PredictionKey(one.CustomerId), ProfileJson.Write(one))));
     }
 
+    public Task DeletePredictionsAsync(IEnumerable<string> customerIds) =>
+        Task.WhenAll(customerIds.Select(id => redis.GetDatabase().KeyDeleteAsync(PredictionKey(id))));
+
     public async Task DeleteAsync(string customerId)
     {
         using var span = RedisSpans.Start("DEL");

@@ -30,7 +30,8 @@ internal sealed class ProfileStore(
             await connection.ExecuteAsync(Ask, new { customerId }, cancellation);
             found = found with
             {
-                Predictions = await ScoredCustomers.FindAsync(connection, customerId, cancellation),
+                Predictions = (await ScoredCustomers.FindAsync(connection, [customerId], cancellation))
+                    .SingleOrDefault(),
             };
         }
 

@@ -91,11 +91,28 @@ internal sealed class ScoredCustomers(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <summary>What was last predicted of a customer; null if nothing was.</summary>
-    public static Task<ScoredCustomer?> FindAsync(
-        NpgsqlConnection connection, string customerId, CancellationToken cancellation) =>
-        connection.QuerySingleOrDefaultAsync<ScoredCustomer>(
-            $"{Select} where customer_id = @customerId", new { customerId }, cancellation);
+    /// <summary>Deletes predictions in the connection's transaction.</summary>
+    /// <returns>The customers who had one.</returns>
+    public static Task<List<string>> DeleteAsync(
+        NpgsqlConnection connection, string[] customerIds, CancellationToken cancellation)
+    {
+        // The profile's position lets a repair find the customer, should Redis lose the deletion.
+        const string Sql = """
+            with gone as (delete from predictions where customer_id = any(@customerIds) returning customer_id),
+            noted as (
+                update profiles set redis_position = default
+                where customer_id = any(array(select customer_id from gone)))
+            select customer_id from gone
+            """;
+
+        return connection.QueryAsync<string>(Sql, new { customerIds }, cancellation);
+    }
+
+    /// <summary>The last predictions of those customers who have one.</summary>
+    public static Task<List<ScoredCustomer>> FindAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<string> customerIds, CancellationToken cancellation) =>
+        connection.QueryAsync<ScoredCustomer>(
+            $"{Select} where customer_id = any(@ids)", new { ids = customerIds.ToArray() }, cancellation);
 
     /// <summary>Customers, the greatest first; those of a segment, or all.</summary>
     public async Task<IReadOnlyList<ScoredCustomer>> ReadAsync(

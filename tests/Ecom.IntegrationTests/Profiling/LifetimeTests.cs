@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Ecom.Client;
+using Ecom.Contracts.Orders;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
@@ -19,13 +20,13 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
     public async Task Ten_customers_are_too_few_and_three_hundred_tell_who_has_left()
     {
         using var client = Service.CreateClient("read");
-        await PublishOrdersAsync(from: 0, count: 10);
+        await Task.WhenAll(OrdersOf(from: 0, count: 10).Select(PublishAsync));
         await SettleAsync();
         _clock.Advance(TimeSpan.FromMinutes(2));
         await Eventually.BeTrueAsync(async () => (await ReadAsync("/v1/customers/c1/lifetime")).Text.Contains(
             "Too few customers: 10 ordered", StringComparison.Ordinal));
 
-        await PublishOrdersAsync(from: 10, count: 300);
+        await Task.WhenAll(OrdersOf(from: 10, count: 300).Select(PublishAsync));
         await SettleAsync();
         _clock.Advance(TimeSpan.FromMinutes(2));
         await Eventually.BeTrueAsync(async () =>
@@ -55,15 +56,15 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
     }
 
     // Every other customer stops after some orders; those of an even number go on.
-    private Task PublishOrdersAsync(int from, int count)
+    internal static IEnumerable<OrderPlaced> OrdersOf(int from, int count)
     {
         var (random, now) = (new Random(from), DateTimeOffset.UtcNow);
-        return Task.WhenAll(Enumerable.Range(from, count).SelectMany(customer =>
+        return Enumerable.Range(from, count).SelectMany(customer =>
         {
             var until = customer % 2 == 0 ? 0 : customer == 13 ? 180 : random.Next(30, 350);
             var weeks = Enumerable.Range(0, 26).Select(at => until + (14 * at) + random.Next(0, 9));
             return weeks.Where(days => days < 364).Select(days =>
-                PublishAsync(Order($"o{customer}-{days}", $"c{customer}", now.AddDays(-days), random.Next(10, 40))));
-        }));
+                Order($"o{customer}-{days}", $"c{customer}", now.AddDays(-days), random.Next(10, 40)));
+        });
     }
 }
