@@ -32,8 +32,8 @@ internal sealed class OwnProcesses(string instance)
         done
         """;
 
-    // The parent of all threads of the kernel; it and they have no environment.
-    private const int KernelThreads = 2;
+    // PF_KTHREAD among a process's flags.
+    private const uint KernelThread = 0x0020_0000;
 
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(100);
 
@@ -188,8 +188,7 @@ internal sealed class OwnProcesses(string instance)
         {
             var stat = File.ReadAllText($"/proc/{id}/stat");
             var (parent, ticks) = ParseStat(stat);
-            var isEmpty = id == KernelThreads || parent == KernelThreads || HasEnded(stat);
-            var variables = isEmpty ? [] : ReadEnvironment(id);
+            var variables = HasEnvironment(stat) ? ReadEnvironment(id) : [];
             if (!variables.Contains($"{InstanceVariable}={instance}"))
             {
                 return null;
@@ -230,13 +229,17 @@ internal sealed class OwnProcesses(string instance)
     /// </summary>
     internal static (int ParentId, long StartTicks) ParseStat(string stat)
     {
-        var fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
+        var fields = FieldsOf(stat);
         return (int.Parse(fields[1], CultureInfo.InvariantCulture),
             long.Parse(fields[19], CultureInfo.InvariantCulture));
     }
 
-    // What has ended and was not waited for by its parent stays in the list, without environment.
-    private static bool HasEnded(string stat) => stat[stat.LastIndexOf(')') + 2] is 'Z' or 'X';
+    /// <summary>Threads of the kernel have none, nor has a process that ended and was not waited for.</summary>
+    internal static bool HasEnvironment(string stat) =>
+        FieldsOf(stat) is [not ("Z" or "X"), _, _, _, _, _, var flags, ..]
+        && (uint.Parse(flags, CultureInfo.InvariantCulture) & KernelThread) == 0;
+
+    private static string[] FieldsOf(string stat) => stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
 
     private static string Value(string[] variables, string name) =>
         variables.FirstOrDefault(variable => variable.StartsWith(name + "=", StringComparison.Ordinal))
