@@ -75,9 +75,8 @@ services:
     image: redis:7
     restart: unless-stopped
     logging: *logging
-    command: >-
-      sh /ecom/redis.sh redis-server
-      --appendonly yes --auto-aof-rewrite-percentage 200 --rdbcompression no --maxmemory-policy noeviction
+    # The image's entry point switches from root to the user redis.
+    command: sh /ecom/redis.sh docker-entrypoint.sh redis-server
     environment:
       REDISCLI_AUTH: "${REDIS_PASSWORD:?run deploy/compose/secrets.sh first}"
     volumes:

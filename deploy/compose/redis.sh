@@ -1,15 +1,21 @@
 #!/bin/sh
-# Starts Redis with the given command, in its data folder. If it fails, whatever is unfinished at the end of its file
-# is cut off, so that the next start works. See docs/decisions/0018-recovery-as-large-as-the-loss.md.
-"$@" --requirepass "$REDISCLI_AUTH" --aof-load-truncated no &
+# Starts Redis in a container with the given command, in its data folder. If it fails, whatever is unfinished at the
+# end of its file is cut off, and it starts once more. See docs/decisions/0018-recovery-as-large-as-the-loss.md.
+run() {
+    "$@" --requirepass "$REDISCLI_AUTH" --appendonly yes --aof-load-truncated no \
+        --auto-aof-rewrite-percentage 200 --rdbcompression no --maxmemory-policy noeviction &
+    wait $!
+}
+
 trap 'kill $!; wait $!; exit' TERM INT
-wait $!
+run "$@"
 status=$?
 
 # Above 128 it was killed, which seldom damages the file.
-if [ $status -eq 1 ] && cd appendonlydir; then
+[ $status -eq 1 ] || exit $status
+(
+    cd appendonlydir || exit 1
+    trap 'rm -f last.manifest' EXIT
     tail -n 1 appendonly.aof.manifest >last.manifest
     echo y | redis-check-aof --fix last.manifest
-    rm last.manifest
-fi
-exit $status
+) && run "$@"

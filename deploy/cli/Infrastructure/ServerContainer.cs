@@ -37,13 +37,8 @@ internal sealed record ServerContainer
         Image = "redis:7",
         Port = 6379,
         DataPath = "/data",
-        Environment = [],
-        Arguments =
-        [
-            "redis-server", "--requirepass", instance.Secret(RedisServer.Name),
-            "--appendonly", "yes", "--maxmemory-policy", "noeviction",
-            "--auto-aof-rewrite-percentage", "200", "--rdbcompression", "no",
-        ],
+        Environment = new() { ["REDISCLI_AUTH"] = instance.Secret(RedisServer.Name) },
+        Arguments = ["sh", "-c", ReadRedisScript(), "sh", "docker-entrypoint.sh", "redis-server"],
         Answers = _ => server.AnswersAsync(),
     };
 
@@ -69,4 +64,10 @@ internal sealed record ServerContainer
         ],
         Answers = server.AnswersAsync,
     };
+
+    private static string ReadRedisScript()
+    {
+        using var script = new StreamReader(typeof(ServerContainer).Assembly.GetManifestResourceStream("redis.sh")!);
+        return script.ReadToEnd();
+    }
 }

@@ -68,7 +68,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task The_script_of_Compose_cuts_it_off_too_and_passes_a_stop_on()
+    public async Task The_script_for_containers_cuts_it_off_too_and_passes_a_stop_on()
     {
         await DebianPackages.EnsureAsync([RedisServer.Name], _ => { }, default);
         var data = Directory.CreateTempSubdirectory("ecom-redis-");
@@ -78,7 +78,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
         var start = new ProcessStartInfo("sh",
         [
             Path.Combine(Repository.Root, "deploy/compose/redis.sh"), DebianPackages.RedisProgram,
-            "--port", "0", "--unixsocket", "socket", "--appendonly", "yes", "--logfile", "log",
+            "--port", "0", "--unixsocket", "socket", "--logfile", "log",
         ])
         {
             WorkingDirectory = data.FullName,
@@ -87,13 +87,12 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
         using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         Task<string> LogAsync() => File.ReadAllTextAsync(Path.Combine(data.FullName, "log"));
 
-        Assert.Equal(1, (await ExternalCommand.TryRunAsync(start, _ => { }, limit.Token)).ExitCode);
-        Assert.Equal(Whole, await File.ReadAllTextAsync(Path.Combine(files, Commands)));
-
+        await File.WriteAllTextAsync(Path.Combine(data.FullName, "log"), "");
         using var script = Process.Start(start)!;
         try
         {
             await Eventually.ReadAsync(LogAsync, log => log.Contains("to accept conn", StringComparison.Ordinal));
+            Assert.Equal(Whole, await File.ReadAllTextAsync(Path.Combine(files, Commands)));
             await ExternalCommand.RunAsync("sh", ["-c", $"kill {script.Id}"], default);
             await script.WaitForExitAsync(limit.Token);
             Assert.Contains("ready to exit", await LogAsync(), StringComparison.Ordinal);
