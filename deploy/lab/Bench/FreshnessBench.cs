@@ -16,8 +16,11 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
 {
     private const double ProbesPerSecond = 20;
     private const int Lanes = 200;
+
+    // Reading every probe that waits would be a load that grows with the delay. Taking turns can only add to a time.
+    private const int ReadAtOnce = 2;
     private const string Counter = "customer_views_30d";
-    private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(3);
 
@@ -38,6 +41,7 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
         using var background = new EventSender(target);
         using var probes = new EventSender(target);
         using var reader = client.Connect();
+        using var turns = new SemaphoreSlim(ReadAtOnce);
         var noise = load.Rate == 0
             ? null
             : IngestBench.SendAsync(
@@ -46,7 +50,7 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
         var probed = await new OpenLoop(Lanes).RunAsync(
             ProbesPerSecond,
             load.Duration,
-            (_, number, stopped) => ProbeAsync(probes, reader, number, stopped),
+            (_, number, stopped) => ProbeAsync(probes, reader, turns, number, stopped),
             cancellation);
         var sent = noise is null ? null : await noise;
         await new Backlog(client).DrainAsync(report, cancellation);
@@ -78,25 +82,36 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
         };
 
     private async Task ProbeAsync(
-        EventSender sender, HttpClient reader, long number, CancellationToken cancellation)
+        EventSender sender, HttpClient reader, SemaphoreSlim turns, long number, CancellationToken cancellation)
     {
         var customer = $"probe-{_run}-{number:D8}";
         await sender.SendAsync("v1/track", View(customer), 1, cancellation);
-        var path = client.Address("feature-store", $"/v1/features/customer/{customer}?names={Counter}");
-        for (var watch = Stopwatch.StartNew(); watch.Elapsed < _patience;)
+        var watch = Stopwatch.StartNew();
+        await turns.WaitAsync(cancellation);
+        try
         {
-            var read = await reader.GetFromJsonAsync<JsonNode>(path, cancellation);
-            if (read?["features"]?[0]?["value"]?.GetValue<double>() >= 1)
+            while (!await IsCountedAsync(reader, customer, cancellation))
             {
-                return;
+                if (watch.Elapsed > _patience)
+                {
+                    Interlocked.Increment(ref _missing);
+                    return;
+                }
+
+                await Task.Delay(_poll, cancellation);
             }
-
-            // At a fixed pace, the reads of probes that wait would be the larger load, and make them wait longer.
-            var tenth = watch.Elapsed / 10;
-            await Task.Delay(tenth > _poll ? tenth : _poll, cancellation);
         }
+        finally
+        {
+            turns.Release();
+        }
+    }
 
-        Interlocked.Increment(ref _missing);
+    private async Task<bool> IsCountedAsync(HttpClient reader, string customer, CancellationToken cancellation)
+    {
+        var path = client.Address("feature-store", $"/v1/features/customer/{customer}?names={Counter}");
+        var read = await reader.GetFromJsonAsync<JsonNode>(path, cancellation);
+        return read?["features"]?[0]?["value"]?.GetValue<double>() >= 1;
     }
 
     private static byte[] View(string customer) => Encoding.UTF8.GetBytes($$$"""
