@@ -10,7 +10,7 @@ internal sealed class ProfilingOptions
 
     /// <summary>
     /// How often profiles are updated that only visits have changed; orders and such are followed twice a second.
-    /// Default 2 seconds.
+    /// Default 2 seconds; heavy load adds up to 8.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan VisitInterval { get; init; } = TimeSpan.FromSeconds(2);

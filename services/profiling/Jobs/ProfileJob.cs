@@ -35,9 +35,10 @@ internal sealed class ProfileJob(
     private static readonly TimeSpan _betweenLevels = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan _betweenPrunings = TimeSpan.FromDays(1);
 
+    private readonly VisitPace _visits = new(options.Value.VisitInterval, clock);
+
     private ServedSegments? _assigning;
     private DateTimeOffset _agedAt;
-    private DateTimeOffset _visitsAt;
     private DateTimeOffset _levelledAt;
     private DateTimeOffset _prunedAt;
 
@@ -92,11 +93,7 @@ internal sealed class ProfileJob(
         var after = string.Empty;
         do
         {
-            var visits = clock.GetUtcNow() - _visitsAt >= options.Value.VisitInterval;
-            if (visits)
-            {
-                _visitsAt = clock.GetUtcNow();
-            }
+            var visits = _visits.TryBegin();
 
             // Whoever did nothing for long enough is marked here, so that nobody enters an audience late.
             await audiences.TurnAsync(clock.GetUtcNow(), cancellation);
@@ -107,6 +104,11 @@ internal sealed class ProfileJob(
 
             // What came since the news were taken waits for the next ones: else most profiles would be made twice.
             await RefreshNewsAsync(served, visits, cancellation);
+            if (visits)
+            {
+                _visits.End();
+            }
+
             done = await RefreshAsync(
                 after, imports ? DueMarks.AllButVisits : DueMarks.AllButVisitsAndImports, served, cancellation);
             after = done.Count > 0 ? done[^1] : after;

@@ -31,7 +31,10 @@ internal sealed class CustomerHistory
         _database = database;
         _erased = erased;
         _groups = new MessageGroups<ReceivedMessage>(
-            MostMessages, RecordTogetherAsync, longestGathering: _gathering);
+            MostMessages, RecordTogetherAsync, longestGathering: _gathering)
+        {
+            CanWait = received => received.Message is InteractionsRecorded,
+        };
     }
 
     /// <summary>Records a message once, together with others.</summary>

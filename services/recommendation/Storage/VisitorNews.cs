@@ -14,6 +14,10 @@ internal sealed record VisitorNews(InboxEntry Message)
     public Basket? Basket { get; init; }
 
     public IReadOnlyCollection<SoldUnits> Sold { get; init; } = [];
+
+    /// <summary>Whether it takes no product out of anybody's answers, as carts, orders and ratings may.</summary>
+    public bool IsOnlyViews =>
+        Carts.Count == 0 && Touches.All(touch => touch is { Kind: TouchKind.Seen, Rating: null });
 }
 
 /// <summary>A visitor saw the whole cart: these products, and no others.</summary>

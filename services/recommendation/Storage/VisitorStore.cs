@@ -27,7 +27,10 @@ internal sealed class VisitorStore
         _database = database;
         _erased = erased;
         _groups = new MessageGroups<VisitorNews>(
-            MostMessages, RecordTogetherAsync, longestGathering: _gathering);
+            MostMessages, RecordTogetherAsync, longestGathering: _gathering)
+        {
+            CanWait = news => news.IsOnlyViews,
+        };
     }
 
     /// <summary>Records what a message tells once, together with other messages.</summary>

@@ -26,6 +26,11 @@ namespace Ecom.ServiceDefaults.Messaging;
 /// <typeparam name="T">A message with its inbox entry, as the writer needs it.</typeparam>
 public sealed class MessageGroups<T>
 {
+    // Three quarters of what a queue hands out at once by default.
+    private const int Backlog = 48;
+    private const int RestPerWork = 4;
+    private static readonly TimeSpan _longestRest = TimeSpan.FromSeconds(1);
+
     private readonly int _mostMessages;
     private readonly int _atOnce;
     private readonly TimeSpan _longestGathering;
@@ -36,6 +41,7 @@ public sealed class MessageGroups<T>
     private readonly HashSet<long> _held = [];
     private int _writing;
     private TaskCompletionSource? _gathered;
+    private TaskCompletionSource? _rested;
 
     /// <param name="mostMessages">Messages that one transaction may hold, at least 1.</param>
     /// <param name="write">
@@ -60,12 +66,21 @@ public sealed class MessageGroups<T>
     /// <summary>Messages that end the gathering at once. Default: a full group.</summary>
     public int Enough { get; init; }
 
+    /// <summary>
+    /// Which messages may gather for four times as long as the last group took, up to a second. That leaves a busy
+    /// machine to more urgent work. Any other message ends this rest, and so does a backlog. Default: none.
+    /// </summary>
+    public Func<T, bool> CanWait { get; init; } = _ => false;
+
+    /// <summary>Times the rest.</summary>
+    public TimeProvider Clock { get; init; } = TimeProvider.System;
+
     /// <summary>Returns when the message is written; throws what its writing threw.</summary>
     /// <param name="message">The message.</param>
     /// <param name="cancellation">Stops waiting. The message may be written all the same.</param>
     public Task WriteAsync(T message, CancellationToken cancellation)
     {
-        var waiting = new Waiting(message, _keysOf(message), Activity.Current);
+        var waiting = new Waiting(message, _keysOf(message), CanWait(message), Activity.Current);
         bool begins;
         lock (_lock)
         {
@@ -73,6 +88,11 @@ public sealed class MessageGroups<T>
             if (_waiting.Count >= Enough)
             {
                 _gathered?.TrySetResult();
+            }
+
+            if (!waiting.CanWait || _waiting.Count >= Backlog)
+            {
+                _rested?.TrySetResult();
             }
 
             begins = _writing < _atOnce;
@@ -91,6 +111,7 @@ public sealed class MessageGroups<T>
     {
         while (TakeGroup() is { Count: > 0 } group)
         {
+            var began = Clock.GetTimestamp();
             await WriteGroupAsync(group);
             lock (_lock)
             {
@@ -99,7 +120,7 @@ public sealed class MessageGroups<T>
 
             if (group.Count > 1 && _longestGathering > TimeSpan.Zero)
             {
-                await GatherAsync();
+                await Task.WhenAll(GatherAsync(), RestAsync(RestPerWork * Clock.GetElapsedTime(began)));
             }
         }
     }
@@ -119,6 +140,24 @@ public sealed class MessageGroups<T>
         }
 
         await gathered.WaitAsync(_longestGathering).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task RestAsync(TimeSpan wanted)
+    {
+        Task rested;
+        lock (_lock)
+        {
+            if (_waiting.Count is 0 or >= Backlog || !_waiting.All(waiting => waiting.CanWait))
+            {
+                return;
+            }
+
+            _rested = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            rested = _rested.Task;
+        }
+
+        await rested.WaitAsync(wanted < _longestRest ? wanted : _longestRest, Clock)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     // The oldest that share no key with a group that is being written, nor with an older one that has to wait. If there
@@ -201,7 +240,7 @@ public sealed class MessageGroups<T>
         }
     }
 
-    private sealed record Waiting(T Message, IReadOnlyList<long> Keys, Activity? Trace)
+    private sealed record Waiting(T Message, IReadOnlyList<long> Keys, bool CanWait, Activity? Trace)
     {
         public TaskCompletionSource Written { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
