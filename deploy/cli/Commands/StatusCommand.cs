@@ -30,9 +30,11 @@ internal static class StatusCommand
         else
         {
             AnsiConsole.Write(Table(processes));
-            foreach (var process in processes.Where(process => process.Rebuild is not null))
+            foreach (var note in processes.SelectMany(
+                process => new[] { process.Rebuild, process.Failing }.OfType<string>(),
+                (process, text) => $"{process.Name}: {text}"))
             {
-                AnsiConsole.MarkupLineInterpolated($"[yellow]{process.Name}: {process.Rebuild}[/]");
+                AnsiConsole.MarkupLineInterpolated($"[yellow]{note}[/]");
             }
         }
 

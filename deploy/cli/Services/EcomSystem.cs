@@ -184,8 +184,12 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         var services = await Task.WhenAll(ServiceDefinition.All.Select(async service =>
         {
             var process = instance.Processes.Find(service.Name);
-            var (ready, rebuild) = process is null ? default : await _services.ReadHealthAsync(service, cancellation);
-            return Describe(service.Name, "service", process, ready) with { Rebuild = rebuild };
+            var (ready, notes) = process is null ? default : await _services.ReadHealthAsync(service, cancellation);
+            return Describe(service.Name, "service", process, ready) with
+            {
+                Rebuild = notes.Rebuild,
+                Failing = notes.Jobs,
+            };
         }));
         var given = ServerChoice.Given(instance);
         var servers = await Task.WhenAll(PrivateInfrastructure.Processes

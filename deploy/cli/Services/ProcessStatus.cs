@@ -24,5 +24,8 @@ internal sealed record ProcessStatus
     /// <summary>How far a rebuild of what it keeps in Redis is, in the service's words; null if none runs.</summary>
     public string? Rebuild { get; init; }
 
+    /// <summary>Background work that is failing, in the service's words; null if none is.</summary>
+    public string? Failing { get; init; }
+
     public long MemoryBytes { get; init; }
 }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
@@ -25,20 +24,6 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
     private long _reported;
 
     private double Seconds => Math.Round(Stopwatch.GetElapsedTime(_began).TotalSeconds, 1);
-
-    /// <summary>What an answer of <c>/health/ready</c> says of a rebuild; null if nothing.</summary>
-    public static string? ProgressIn(string health)
-    {
-        try
-        {
-            return JsonNode.Parse(health).Rows()
-                .FirstOrDefault(check => (string?)check["name"] == "rebuild")?["description"]?.GetValue<string>();
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
 
     /// <param name="service">One of <see cref="Services"/>.</param>
     /// <param name="verify">Entities to compare; 0 is none.</param>

@@ -95,12 +95,12 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
             + $"The whole log: ./ecom logs {service.Name}. When the cause is removed: ./ecom up");
     }
 
-    /// <summary>Whether a service is ready, and what it says of a rebuild.</summary>
-    public async Task<(bool Ready, string? Rebuild)> ReadHealthAsync(
+    /// <summary>Whether a service is ready, and what else it says.</summary>
+    public async Task<(bool Ready, HealthNotes Notes)> ReadHealthAsync(
         ServiceDefinition service, CancellationToken cancellation)
     {
         var (ready, answer) = await AskAsync(service, cancellation);
-        return (ready, Rebuild.ProgressIn(answer));
+        return (ready, HealthNotes.Parse(answer));
     }
 
     public Task StopAsync(string name, CancellationToken cancellation) =>

@@ -9,11 +9,11 @@ namespace Ecom.Cli.Training;
 /// </summary>
 internal sealed class FirstModels(SystemClient client)
 {
-    /// <summary>How long the backlog may stay the same.</summary>
+    /// <summary>How long the backlog, and any rebuild that it waits for, may stand still.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <returns>By trainer, why its model has no champion; null if it has one.</returns>
-    /// <exception cref="SetupException">A service does not answer, or does not get on.</exception>
+    /// <exception cref="SetupException">A service does not answer, or makes no progress.</exception>
     public async Task<IReadOnlyDictionary<string, string?>> TrainAsync(
         IReadOnlyList<(string Trainer, string Model)> wanted, Action<string> report, CancellationToken cancellation)
     {
@@ -51,7 +51,7 @@ internal sealed class FirstModels(SystemClient client)
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new SetupException("The services do not get on with the history. See ./ecom status and errors.");
+            throw new SetupException("The services make no progress with the history. See ./ecom status and errors.");
         }
 
         void Report(string left)

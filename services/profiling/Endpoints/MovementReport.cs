@@ -36,7 +36,7 @@ internal static class MovementReport
 
         if (current.Served is not { } served)
         {
-            return ProfileEndpoints.NoSegmentation();
+            return MissingModel.Of(current);
         }
 
         var now = clock.GetUtcNow();

@@ -104,10 +104,7 @@ internal static class PredictionEndpoints
     {
         if (current.Served is not { } served)
         {
-            return TypedResults.Problem(
-                title: "No purchase models yet",
-                detail: "Train them: POST /v1/runs of training with trainer \"purchases\".",
-                statusCode: StatusCodes.Status404NotFound);
+            return MissingModel.Of(current);
         }
 
         var now = clock.GetUtcNow();

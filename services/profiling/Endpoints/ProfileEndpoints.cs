@@ -31,12 +31,6 @@ internal static class ProfileEndpoints
             .RequireScope(Scopes.Read);
     }
 
-    /// <summary>The answer to whoever asks for segments too early.</summary>
-    public static ProblemHttpResult NoSegmentation() => TypedResults.Problem(
-        title: "No segmentation yet",
-        detail: "Train one: POST /v1/runs of training with trainer \"segments\".",
-        statusCode: StatusCodes.Status404NotFound);
-
     private static async Task<Results<ProfileJson, ValidationProblem, ProblemHttpResult>> GetProfile(
         string customerId,
         ProfileCache cache,
@@ -72,7 +66,7 @@ internal static class ProfileEndpoints
     {
         if (current.Served is not { } served)
         {
-            return NoSegmentation();
+            return MissingModel.Of(current);
         }
 
         // Before the sizes: when nobody waits, they are complete.

@@ -18,7 +18,7 @@ internal static class HealthEndpoints
     /// </summary>
     public static void AddHealth(this WebApplicationBuilder builder)
     {
-        builder.Services.AddHealthChecks();
+        builder.Services.AddHealthChecks().AddCheck<JobCheck>("jobs", tags: ["ready"]);
         builder.Services.AddSingleton<IHealthCheckPublisher, HealthChanges>();
         builder.Services.Configure<HealthCheckPublisherOptions>(options =>
         {

@@ -15,6 +15,10 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
     private static readonly TimeSpan _longestFirstRead = TimeSpan.FromSeconds(10);
 
     private readonly TaskCompletionSource _tried = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Outage _outage = new();
+
+    /// <summary>A sentence that says what is stale, without the cause; null if the last read worked.</summary>
+    public string? Trouble => _outage.IsOngoing ? $"Cannot read {what}." : null;
 
     /// <summary>
     /// Holds the service's start until the first read, so that no answer is made from empty state. If that read fails
@@ -40,13 +44,12 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var ticks = new SharedTicks(interval);
-        var outage = new Outage();
         do
         {
             try
             {
                 await FollowAsync(stoppingToken);
-                if (outage.TryEnd())
+                if (_outage.TryEnd())
                 {
                     LogFresh(what);
                 }
@@ -54,7 +57,7 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
             catch (Exception error) when (!stoppingToken.IsCancellationRequested)
             {
                 // A time-out is a cancellation too, and must not end the service.
-                if (outage.IsNews(error))
+                if (_outage.IsNews(error))
                 {
                     LogStale(what, error.Message);
                 }

@@ -27,9 +27,16 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     private static readonly Histogram<double> _duration = _meter.CreateHistogram<double>(
         "ecom.jobs.duration", "s", "What a job did at one of its looks, if only to find nothing.");
 
+    private readonly Outage _outage = new();
     private Lease? _lease;
     private Task<bool>? _tick;
     private volatile TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>The longest wait after a failure: a short outage must not cost an hourly job its turn.</summary>
+    internal TimeSpan RetryAfter { get; init; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>A sentence that names the job, without the cause; null if its last look here did not fail.</summary>
+    internal string? Trouble => _outage.IsOngoing ? $"Job {name} failed." : null;
 
     /// <summary>
     /// Does what is due, resumable: it can be cancelled at any time and is called again at the next interval.
@@ -43,13 +50,12 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var ticks = new SharedTicks(JobHurry.Shorten(interval, Environment.GetEnvironmentVariable(JobHurry.Variable)));
-        var outage = new Outage();
         do
         {
             try
             {
                 await RunIfFreeAsync(stoppingToken);
-                if (outage.TryEnd())
+                if (_outage.TryEnd())
                 {
                     LogWorking(name);
                 }
@@ -62,7 +68,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
             {
                 // What fails here may work on another replica.
                 await GiveBackAsync();
-                if (outage.IsNews(error))
+                if (_outage.IsNews(error))
                 {
                     Report(error);
                 }
@@ -76,7 +82,10 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     private async Task<bool> WaitAsync(SharedTicks ticks, CancellationToken stopping)
     {
         _tick ??= ticks.WaitAsync(stopping);
-        if (await Task.WhenAny(_tick, _woken.Task) == _tick)
+        var woken = _outage.IsOngoing && interval > RetryAfter
+            ? Task.WhenAny(_woken.Task, Task.Delay(RetryAfter, stopping))
+            : _woken.Task;
+        if (await Task.WhenAny(_tick, woken) == _tick)
         {
             _tick = null;
         }

@@ -3,7 +3,7 @@ namespace Ecom.ServiceDefaults.Jobs;
 /// <summary>
 /// Lets a loop that keeps failing say so once, and again when the kind of failure changes or a long time has passed.
 /// </summary>
-/// <remarks>For one loop: not thread-safe.</remarks>
+/// <remarks>For one loop: other threads may only read <see cref="IsOngoing"/>.</remarks>
 /// <param name="clock">Tells when a failure is repeated in the log. Default: that of the system.</param>
 public sealed class Outage(TimeProvider? clock = null)
 {
@@ -12,6 +12,10 @@ public sealed class Outage(TimeProvider? clock = null)
     private readonly TimeProvider _clock = clock ?? TimeProvider.System;
     private readonly HashSet<Type> _logged = [];
     private long _loggedAt;
+    private volatile bool _isOngoing;
+
+    /// <summary>Whether the last attempt failed.</summary>
+    public bool IsOngoing => _isOngoing;
 
     /// <summary>Notes a failure.</summary>
     /// <returns>Whether it is to be logged.</returns>
@@ -24,6 +28,7 @@ public sealed class Outage(TimeProvider? clock = null)
             _loggedAt = _clock.GetTimestamp();
         }
 
+        _isOngoing = true;
         return _logged.Add(failure.GetType());
     }
 
@@ -31,7 +36,8 @@ public sealed class Outage(TimeProvider? clock = null)
     /// <returns>Whether it ends a time of failures.</returns>
     public bool TryEnd()
     {
-        var wasFailing = _logged.Count > 0;
+        var wasFailing = _isOngoing;
+        _isOngoing = false;
         _logged.Clear();
         return wasFailing;
     }

@@ -27,7 +27,7 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
         await PublishAsync(0, 30);
         await fixture.QuiesceAsync();
         await EqualsExpectedAsync(old);
-        Assert.Null(Rebuild.ProgressIn(await client.GetStringAsync("/health/ready")));
+        Assert.Null(HealthNotes.Parse(await client.GetStringAsync("/health/ready")).Rebuild);
 
         // Either replica may have the job, and none ends it before it was seen to be building.
         await PausedJob.BeginAsync(fixture.Second, "rebuild");
@@ -35,7 +35,7 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
         await client.PostAsync("/v1/generations", null);
         Assert.StartsWith(
             "Building generation 2: ",
-            Rebuild.ProgressIn(await client.GetStringAsync("/health/ready")),
+            HealthNotes.Parse(await client.GetStringAsync("/health/ready")).Rebuild,
             StringComparison.Ordinal);
         await paused.EndAsync();
         await PublishAsync(30, 30);
@@ -47,7 +47,7 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
 
         await EqualsExpectedAsync(old.InGeneration(2));
         await Eventually.BeTrueAsync(() => Task.FromResult(online.Active.Generation == 2));
-        Assert.Null(Rebuild.ProgressIn(await client.GetStringAsync("/health/ready")));
+        Assert.Null(HealthNotes.Parse(await client.GetStringAsync("/health/ready")).Rebuild);
     }
 
     [Fact]

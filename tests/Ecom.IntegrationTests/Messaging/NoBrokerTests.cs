@@ -25,7 +25,7 @@ public sealed class NoBrokerTests(Backends backends) : IClassFixture<Backends>
             Assert.Contains("RabbitMQ cannot be reached", await ready.Content.ReadAsStringAsync());
             var probe = await service.GetAsync("/health/ready?brief=true");
             var asked = probe.GetProperty("checks").EnumerateArray().Select(check => check.GetProperty("name"));
-            Assert.Equal("postgres", Assert.Single(asked).GetString());
+            Assert.Equal(["jobs", "postgres"], asked.Select(name => name.GetString()).Order());
         }
 
         await broker.StartAsync();

@@ -33,6 +33,18 @@ public sealed class BacklogTests
     }
 
     [Fact]
+    public async Task Whoever_waits_learns_of_rebuilds_and_of_services_that_do_not_answer()
+    {
+        await using var system = new ScriptedSystem { Checks = [new { name = "rebuild", description = "5 of 9." }] };
+        using var client = new SystemClient(await system.StartAsync(absent: "profiling"));
+
+        var first = await Assert.ThrowsAsync<OperationCanceledException>(
+            () => new Backlog(client).DrainAsync(line => throw new OperationCanceledException(line), default));
+
+        Assert.EndsWith("· profiling does not answer · fraud: 5 of 9.", first.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_service_that_is_too_busy_to_answer_is_waited_for()
     {
         await using var system = new ScriptedSystem { Silent = "/health/ready" };

@@ -71,7 +71,7 @@ public sealed class FirstModelsTests : IAsyncLifetime
 
     [Theory]
     [InlineData("training", "/v1/models/fraud/champion does not answer")]
-    [InlineData("fraud", "The services do not get on with the history")]
+    [InlineData("fraud", "The services make no progress with the history")]
     public async Task A_service_that_is_down_ends_the_waiting_before_anything_is_trained(string service, string why)
     {
         _system.Ends[Trees] = Promoted;

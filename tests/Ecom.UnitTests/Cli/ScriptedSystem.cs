@@ -47,6 +47,9 @@ internal sealed class ScriptedSystem : IAsyncDisposable
     /// <summary>Statuses that the next requests get instead of an answer.</summary>
     public ConcurrentQueue<int> Refusals { get; init; } = [];
 
+    /// <summary>What every service's health shows.</summary>
+    public object[] Checks { get; init; } = [];
+
     public bool HasChampion { get; set; }
 
     /// <summary>A path whose requests are taken and never answered.</summary>
@@ -75,7 +78,7 @@ internal sealed class ScriptedSystem : IAsyncDisposable
 
     private async Task<object?> AnswerAsync(HttpRequest request) => request.Path.Value!.Split('/')[1..] switch
     {
-        ["health", "ready"] => new { status = "ready", checks = Array.Empty<object>() },
+        ["health", "ready"] => new { status = "ready", checks = Checks },
         ["v1", "runs"] => Start((await request.ReadFromJsonAsync<JsonNode>())!),
         ["v1", "runs", var trainer] => new
         {

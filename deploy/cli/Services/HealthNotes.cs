@@ -1,0 +1,32 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ecom.Cli.Demo;
+
+namespace Ecom.Cli.Services;
+
+/// <summary>What an answer of <c>/health/ready</c> says about a service that may well be ready.</summary>
+/// <param name="Rebuild">How far a rebuild is; null if none runs.</param>
+/// <param name="Jobs">Background work that is failing; null if none is.</param>
+internal readonly record struct HealthNotes(string? Rebuild, string? Jobs)
+{
+    public static HealthNotes Of(JsonNode? health)
+    {
+        return new HealthNotes(Describe("rebuild"), Describe("jobs"));
+
+        string? Describe(string name) =>
+            (string?)health.Rows().FirstOrDefault(check => (string?)check["name"] == name)?["description"];
+    }
+
+    /// <summary>An answer that is not JSON says nothing.</summary>
+    public static HealthNotes Parse(string health)
+    {
+        try
+        {
+            return Of(JsonNode.Parse(health));
+        }
+        catch (JsonException)
+        {
+            return default;
+        }
+    }
+}

@@ -1,0 +1,19 @@
+using Ecom.ServiceDefaults.Jobs;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+
+namespace Ecom.ServiceDefaults.Health;
+
+/// <summary>Names background work that is failing. Causes stay in the log, since health needs no key.</summary>
+internal sealed class JobCheck(IEnumerable<IHostedService> work) : IHealthCheck
+{
+    public Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        var troubles = work.Select(one => (one as Follower)?.Trouble ?? (one as LeasedJob)?.Trouble)
+            .OfType<string>().ToArray();
+        return Task.FromResult(troubles.Length == 0
+            ? HealthCheckResult.Healthy()
+            : HealthCheckResult.Degraded($"{string.Join(' ', troubles)} The service's log says why."));
+    }
+}

@@ -1,0 +1,47 @@
+using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Health;
+using Ecom.ServiceDefaults.Jobs;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Logging.Abstractions;
+using Npgsql;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Replicas;
+
+public sealed class FailingJobTests(Backends backends) : IClassFixture<Backends>
+{
+    [Fact]
+    public async Task A_daily_job_that_fails_is_shown_and_tried_again_until_it_works()
+    {
+        await using var database = NpgsqlDataSource.Create(
+            (await backends.CreateDatabaseAsync("training")).ConnectionString);
+        using var job = new Daily(new Leases(database, new ServiceIdentity("training")))
+        {
+            RetryAfter = TimeSpan.FromMilliseconds(20),
+        };
+
+        await job.StartAsync(default);
+        var failing = await Eventually.ReadAsync(CheckAsync, health => health.Status == HealthStatus.Degraded);
+        job.Fails = false;
+        await Eventually.ReadAsync(CheckAsync, health => health.Status == HealthStatus.Healthy);
+        await Task.Delay(200);
+        await job.StopAsync(default);
+
+        Assert.Equal("Job daily failed. The service's log says why.", failing.Description);
+        Assert.Equal(1, job.Successes);
+
+        Task<HealthCheckResult> CheckAsync() => new JobCheck([job]).CheckHealthAsync(new HealthCheckContext());
+    }
+
+    private sealed class Daily(Leases leases) : LeasedJob("daily", TimeSpan.FromDays(1), leases, NullLogger.Instance)
+    {
+        public bool Fails { get; set; } = true;
+
+        public int Successes { get; private set; }
+
+        protected override Task RunAsync(CancellationToken cancellation) =>
+            Fails ? throw new IOException("ann@example.com") : Task.FromResult(++Successes);
+    }
+}
