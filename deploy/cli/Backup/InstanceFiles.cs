@@ -48,6 +48,11 @@ internal static class InstanceFiles
         }
     }
 
+    /// <summary>Waits until what was written to the disks of these paths would survive a power cut.</summary>
+    /// <remarks>.NET cannot flush a folder, which a new or renamed file needs.</remarks>
+    public static Task FlushAsync(string[] paths, CancellationToken cancellation) =>
+        ExternalCommand.RunAsync("sync", ["-f", "--", .. paths], cancellation);
+
     // Neither what a running training writes, nor the keys of the console's sessions, which are secrets.
     private static bool Stays(string file) =>
         !file.EndsWith(".part", StringComparison.Ordinal) && !file.EndsWith(".new", StringComparison.Ordinal)

@@ -45,6 +45,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
             }
 
             Directory.Move(unfinished, folder);
+            await InstanceFiles.FlushAsync([folder, secrets], cancellation);
             return manifest;
         }
         catch (Exception failure) when (failure is NpgsqlException or IOException)

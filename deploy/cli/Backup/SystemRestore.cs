@@ -8,7 +8,7 @@ namespace Ecom.Cli.Backup;
 /// <summary>Makes a shop again from its backup, on whatever servers, and starts the system.</summary>
 internal sealed class SystemRestore(InstanceDirectory instance)
 {
-    private static readonly TimeSpan _poll = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan _poll = TimeSpan.FromSeconds(2);
     private readonly EcomSystem _system = new(instance);
 
     /// <summary>Returns when everything that the backup knows can be asked for.</summary>
@@ -73,6 +73,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         InstanceFiles.Restore(
             Path.Combine(folder, BackupManifest.Files), instance, IsShopOf(backup) ? backup.TakenAt : null);
         secrets?.Restore(instance);
+        await InstanceFiles.FlushAsync([instance.Root], cancellation);
         await Leftovers.DeleteAsync(servers, cancellation);
     }
 
@@ -104,9 +105,10 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         await new Backlog(client).DrainAsync(report, cancellation);
         foreach (var service in Rebuild.Comparable)
         {
-            report($"waiting for {service} to rebuild its state in Redis");
             while (!IsWhole(await client.GetAsync(service, "/v1/generations", cancellation)))
             {
+                var progress = HealthNotes.Of(await client.TryReadHealthAsync(service, cancellation)).Rebuild;
+                report($"{service}: {progress ?? "waiting for its state in Redis"}");
                 await Task.Delay(_poll, cancellation);
             }
         }

@@ -11,7 +11,7 @@ internal static class ImportFiles
 
     /// <summary>Replaces a file, for its owner's eyes only: it may name customers.</summary>
     /// <param name="path">The file; it stays as it was if writing fails.</param>
-    /// <param name="write">Writes the content.</param>
+    /// <param name="write">Writes the content, and leaves the stream open.</param>
     /// <param name="option">The option that names another place, if there is one.</param>
     public static void Replace(string path, Action<Stream> write, string? option = null) => Write(path, option, () =>
     {
@@ -27,6 +27,7 @@ internal static class ImportFiles
             using (var file = new FileStream(path + ".new", options))
             {
                 write(file);
+                file.Flush(flushToDisk: true);
             }
 
             File.Move(path + ".new", path, overwrite: true);

@@ -56,7 +56,7 @@ internal static class RejectedFile
         ImportFiles.Replace(path, content =>
         {
             // Spreadsheets take a file without a mark for one in the machine's old code page.
-            using var file = new StreamWriter(content, new UTF8Encoding(true));
+            using var file = new StreamWriter(content, new UTF8Encoding(true), leaveOpen: true);
             WriteRows(file, table, reasons);
         }, "--rejected");
     }

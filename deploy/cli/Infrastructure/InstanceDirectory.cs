@@ -108,7 +108,10 @@ internal sealed class InstanceDirectory
         }
         catch (JsonException broken)
         {
-            throw new SetupException($"{path} cannot be read ({broken.Message}). Delete it and try again.", broken);
+            var advice = relative == SecretsFile
+                ? "Repair it or put a copy back: it holds the servers' passwords and the privacy key."
+                : "Delete it and try again.";
+            throw new SetupException($"{path} cannot be read ({broken.Message}). {advice}", broken);
         }
     }
 
@@ -125,9 +128,11 @@ internal sealed class InstanceDirectory
             Access = FileAccess.Write,
             UnixCreateMode = OwnerOnly,
         };
-        using (var writer = new StreamWriter(path + ".new", options))
+        using (var file = new FileStream(path + ".new", options))
         {
-            writer.Write(text);
+            // Without the flush, a power cut may leave the file empty: passwords and the privacy key would be lost.
+            file.Write(Encoding.UTF8.GetBytes(text));
+            file.Flush(flushToDisk: true);
         }
 
         File.Move(path + ".new", path, overwrite: true);

@@ -64,8 +64,12 @@ internal static class ShopEndpoints
                 + "be converted. Only an empty shop can change its base currency.");
         }
 
-        var text = JsonSerializer.Serialize(stated, _file);
-        await File.WriteAllTextAsync(path + ".new", text, cancellation);
+        await using (var file = File.Create(path + ".new"))
+        {
+            await JsonSerializer.SerializeAsync(file, stated, _file, cancellation);
+            file.Flush(flushToDisk: true);
+        }
+
         File.Move(path + ".new", path, overwrite: true);
         return TypedResults.Ok(stated);
     }
