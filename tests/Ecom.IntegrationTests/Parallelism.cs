@@ -33,6 +33,8 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
         typeof(OfficialLibraryTests), typeof(DatabaseTests), typeof(Profiling.LifetimeTests),
         typeof(Recommendation.OutcomeTests), typeof(Recommendation.RedisClusterTests),
         typeof(Recommendation.SegmentTests), typeof(Recommendation.ExplanationTests), typeof(Replicas.LeaseTests),
+        typeof(Profiling.MissingModelTests), typeof(RequestedRetrainingTests), typeof(ModelFlowTests),
+        typeof(Infrastructure.PrivateInfrastructureTests), typeof(Forecasting.ShopModelTests), typeof(WholeFlowTests),
     ];
 
     /// <inheritdoc />
