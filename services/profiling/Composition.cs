@@ -28,6 +28,7 @@ internal static class Composition
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddRedis();
         builder.AddServiceClient<ArtefactCache>("Training");
+        builder.Services.AddHostedService<ModelSweep>();
         builder.AddServiceClient(NextProducts.Service);
         builder.Services.AddOptions<ProfilingOptions>()
             .BindConfiguration(ProfilingOptions.Section).ValidateDataAnnotations().ValidateOnStart();

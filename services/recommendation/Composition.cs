@@ -29,6 +29,7 @@ internal static class Composition
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddRedis();
         builder.AddServiceClient<ArtefactCache>("Training");
+        builder.Services.AddHostedService<ModelSweep>();
 
         // An answer never blocks a thread: it may run where its request was read, without a change of threads.
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.UnsafePreferInlineScheduling = true);

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Configuration;
 namespace Ecom.ServiceDefaults.Storage;
 
 /// <summary>
-/// Model artefacts on this machine's disk, fetched from training when missing: the last good one serves while training
-/// is away.
+/// Model artefacts on this machine's disk, fetched from training when missing or damaged: the last good one serves
+/// while training is away.
 /// Register it with <c>AddServiceClient&lt;ArtefactCache&gt;("Training")</c>. Files lie under
 /// <c>Storage:Path</c>/artefacts.
 /// </summary>
@@ -19,21 +19,47 @@ public sealed class ArtefactCache(HttpClient training, IConfiguration configurat
     /// <param name="sha256">Expected checksum, lower-case hex; also its name on disk.</param>
     /// <param name="cancellation">Stops a download; what was loaded so far is deleted.</param>
     /// <exception cref="InvalidDataException">What was downloaded has another checksum.</exception>
-    /// <exception cref="HttpRequestException">Training cannot be reached and the artefact is not on disk.</exception>
+    /// <exception cref="HttpRequestException">Training cannot be reached and no intact copy is on disk.</exception>
     public async Task<Stream> OpenAsync(string path, string sha256, CancellationToken cancellation)
     {
-        if (sha256.Length != 64 || !sha256.All(char.IsAsciiHexDigit))
+        if (!IsChecksum(sha256))
         {
             throw new InvalidDataException("The artefact's checksum is not a SHA-256 in hex.");
         }
 
         var file = Path.Combine(_directory, sha256);
-        if (!File.Exists(file))
+        if (!await IsIntactAsync(file, sha256, cancellation))
         {
             await DownloadAsync(path, sha256, file, cancellation);
         }
 
         return File.OpenRead(file);
+    }
+
+    /// <summary>Deletes copies and unfinished downloads from before a time, except those that are needed.</summary>
+    internal void DeleteUnused(IReadOnlyCollection<string> needed, DateTimeOffset before)
+    {
+        var files = Directory.Exists(_directory) ? new DirectoryInfo(_directory).GetFiles() : [];
+        foreach (var file in files.Where(file => IsChecksum(file.Name.Split('.')[0])))
+        {
+            if (file.LastWriteTimeUtc < before && !needed.Contains(file.Name))
+            {
+                file.Delete();
+            }
+        }
+    }
+
+    private static bool IsChecksum(string text) => text.Length == 64 && text.All(char.IsAsciiHexDigit);
+
+    private static async Task<bool> IsIntactAsync(string file, string sha256, CancellationToken cancellation)
+    {
+        if (!File.Exists(file))
+        {
+            return false;
+        }
+
+        await using var stream = new FileStream(file, new FileStreamOptions { BufferSize = 1 << 16 });
+        return Convert.ToHexStringLower(await SHA256.HashDataAsync(stream, cancellation)) == sha256;
     }
 
     private async Task DownloadAsync(string path, string sha256, string file, CancellationToken cancellation)
