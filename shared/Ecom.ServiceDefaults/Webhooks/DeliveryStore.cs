@@ -7,6 +7,7 @@ namespace Ecom.ServiceDefaults.Webhooks;
 internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed, TimeProvider clock)
 {
     private const int DaysKept = 30;
+    private const int PrunedAtOnce = 5_000;
 
     /// <summary>Whether anybody subscribes.</summary>
     public Task<bool> HasWebhooksAsync(CancellationToken cancellation) =>
@@ -142,18 +143,24 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
             cancellation);
     }
 
-    /// <summary>Deletes what was delivered long ago; dead letters stay, with their events.</summary>
-    public async Task PruneAsync(CancellationToken cancellation)
+    /// <summary>Deletes some of what was delivered long ago; dead letters stay, with their events.</summary>
+    /// <returns>Whether there may be more.</returns>
+    public async Task<bool> PruneSomeAsync(CancellationToken cancellation)
     {
-        const string Deliveries = "delete from webhook_deliveries where state = 'delivered' and finished_at < @before";
+        const string Deliveries = """
+            delete from webhook_deliveries where state = 'delivered' and ctid = any(array(
+                select ctid from webhook_deliveries where state = 'delivered' and finished_at < @before
+                limit @PrunedAtOnce))
+            """;
         var events = $"""
-            delete from {feed.Events} e
-            where at < @before and not exists (select from webhook_deliveries d where d.position = e.position)
+            delete from {feed.Events} where ctid = any(array(
+                select ctid from {feed.Events} e
+                where at < @before and not exists (select from webhook_deliveries d where d.position = e.position)
+                limit @PrunedAtOnce))
             """;
 
-        await database.ExecuteAsync(
-            feed.KeepsEvents ? Deliveries : $"{Deliveries}; {events}",
-            new { before = clock.GetUtcNow().AddDays(-DaysKept).UtcDateTime },
-            cancellation);
+        var arguments = new { before = clock.GetUtcNow().AddDays(-DaysKept).UtcDateTime, PrunedAtOnce };
+        return await database.ExecuteAsync(Deliveries, arguments, cancellation) == PrunedAtOnce
+            || (!feed.KeepsEvents && await database.ExecuteAsync(events, arguments, cancellation) == PrunedAtOnce);
     }
 }

@@ -36,8 +36,12 @@ internal sealed class WebhookJob(
     {
         if (clock.GetUtcNow() >= _prunesAt)
         {
-            await deliveries.PruneAsync(cancellation);
+            // Put off first, so that a pruning that keeps failing does not keep events from being sent.
             _prunesAt = clock.GetUtcNow() + _betweenPrunings;
+            if (await deliveries.PruneSomeAsync(cancellation))
+            {
+                _prunesAt = default;
+            }
         }
     }
 

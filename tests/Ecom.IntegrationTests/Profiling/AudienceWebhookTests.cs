@@ -2,12 +2,14 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Dapper;
 using Ecom.Contracts.Customers;
 using Ecom.ServiceDefaults.Webhooks;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Npgsql;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
@@ -73,6 +75,36 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
             using var answer = await client.PostAsJsonAsync($"{path}/replay", range);
             return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("replayed").GetInt32();
         }
+    }
+
+    [Fact]
+    public async Task Old_events_go_in_portions_and_a_pruning_that_fails_holds_up_no_delivery()
+    {
+        const string Add = """
+            insert into audience_events (event_id, audience_id, customer_id, kind, body, at)
+            select gen_random_uuid(), @audience, 'ann', 'audience.entered', '{}', now() - make_interval(days => @days)
+            from generate_series(1, @count)
+            """;
+        await using var receiver = WebApplication.CreateSlimBuilder().Build();
+        receiver.Urls.Add("http://127.0.0.1:0");
+        receiver.MapPost("/crm", ReceiveAsync);
+        await receiver.StartAsync();
+        using var client = Service.CreateClient("admin");
+        var audience = await SaveAsync(client, "Buyers", "orders >= 1");
+        await using var database = new NpgsqlConnection(Database);
+        await database.ExecuteAsync(Add, new { audience, days = 31, count = 10_001 });
+        await database.ExecuteAsync("""
+            create table pinned (position bigint references audience_events);
+            insert into pinned select max(position) from audience_events
+            """);
+        using var subscribed = await SubscribeAsync(client, $"{receiver.Urls.First()}/crm", audience);
+
+        await RestartServiceAsync(() => { });
+        await Eventually.BeTrueAsync(async () => await CountAsync("audience_events") == 1);
+        await Task.Delay(1_000);
+        await database.ExecuteAsync(Add, new { audience, days = 0, count = 1 });
+
+        await Eventually.BeTrueAsync(() => Task.FromResult(_received.Count == 1));
     }
 
     private static Task<HttpResponseMessage> SubscribeAsync(HttpClient client, string url, Guid audience) =>
