@@ -28,6 +28,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
         "ecom.jobs.duration", "s", "What a job did at one of its looks, if only to find nothing.");
 
     private readonly Outage _outage = new();
+    private volatile Stopwatch? _look;
     private Lease? _lease;
     private Task<bool>? _tick;
     private volatile TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -36,7 +37,9 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     internal TimeSpan RetryAfter { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>A sentence that names the job, without the cause; null if its last look here did not fail.</summary>
-    internal string? Trouble => _outage.IsOngoing ? $"Job {name} failed." : null;
+    /// <remarks>A look may last for months: one that has lasted a while counts as working.</remarks>
+    internal string? Trouble =>
+        _outage.IsOngoing && !(_look?.Elapsed > RetryAfter) ? $"Job {name} failed." : null;
 
     /// <summary>
     /// Does what is due, resumable: it can be cancelled at any time and is called again at the next interval.
@@ -66,6 +69,8 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
             }
             catch (Exception error)
             {
+                _look = null;
+
                 // What fails here may work on another replica.
                 await GiveBackAsync();
                 if (_outage.IsNews(error))
@@ -120,10 +125,9 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
         }
 
         using var both = CancellationTokenSource.CreateLinkedTokenSource(stopping, lease.Lost);
-        var began = Stopwatch.GetTimestamp();
+        var look = _look = Stopwatch.StartNew();
         await RunAsync(both.Token);
-        _duration.Record(
-            Stopwatch.GetElapsedTime(began).TotalSeconds, new KeyValuePair<string, object?>("ecom.job.name", name));
+        _duration.Record(look.Elapsed.TotalSeconds, new KeyValuePair<string, object?>("ecom.job.name", name));
         if (interval >= LeaseDuration)
         {
             await GiveBackAsync();

@@ -12,21 +12,24 @@ namespace Ecom.IntegrationTests.Replicas;
 
 public sealed class FailingJobTests(Backends backends) : IClassFixture<Backends>
 {
-    [Fact]
-    public async Task A_daily_job_that_fails_is_shown_and_tried_again_until_it_works()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(Timeout.Infinite)]
+    public async Task A_daily_job_that_fails_is_shown_and_tried_again_until_it_works(int worksForMs)
     {
         await using var database = NpgsqlDataSource.Create(
             (await backends.CreateDatabaseAsync("training")).ConnectionString);
-        using var job = new Daily(new Leases(database, new ServiceIdentity("training")))
+        using var job = new Daily(new Leases(database, new ServiceIdentity("training")), worksForMs)
         {
-            RetryAfter = TimeSpan.FromMilliseconds(20),
+            RetryAfter = TimeSpan.FromMilliseconds(100),
         };
 
         await job.StartAsync(default);
         var failing = await Eventually.ReadAsync(CheckAsync, health => health.Status == HealthStatus.Degraded);
         job.Fails = false;
+        await Eventually.BeTrueAsync(() => Task.FromResult(job.Successes > 0));
         await Eventually.ReadAsync(CheckAsync, health => health.Status == HealthStatus.Healthy);
-        await Task.Delay(200);
+        await Task.Delay(400);
         await job.StopAsync(default);
 
         Assert.Equal("Job daily failed. The service's log says why.", failing.Description);
@@ -35,13 +38,17 @@ public sealed class FailingJobTests(Backends backends) : IClassFixture<Backends>
         Task<HealthCheckResult> CheckAsync() => new JobCheck([job]).CheckHealthAsync(new HealthCheckContext());
     }
 
-    private sealed class Daily(Leases leases) : LeasedJob("daily", TimeSpan.FromDays(1), leases, NullLogger.Instance)
+    private sealed class Daily(Leases leases, int worksForMs)
+        : LeasedJob("daily", TimeSpan.FromDays(1), leases, NullLogger.Instance)
     {
         public bool Fails { get; set; } = true;
 
         public int Successes { get; private set; }
 
-        protected override Task RunAsync(CancellationToken cancellation) =>
-            Fails ? throw new IOException("ann@example.com") : Task.FromResult(++Successes);
+        protected override Task RunAsync(CancellationToken cancellation)
+        {
+            Successes += Fails ? throw new IOException("ann@example.com") : 1;
+            return Task.Delay(worksForMs, cancellation);
+        }
     }
 }
