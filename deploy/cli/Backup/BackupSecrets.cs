@@ -30,7 +30,7 @@ internal sealed record BackupSecrets
     public static BackupSecrets Of(InstanceDirectory instance) => new()
     {
         PrivacyKey = instance.Secret(ServiceEnvironment.PrivacyKey),
-        ApiKeys = ApiKeyFile.Ensure(instance),
+        ApiKeys = ApiKeyFile.Read(instance),
     };
 
     /// <exception cref="SetupException">It cannot be read, or belongs to another backup.</exception>
@@ -67,7 +67,8 @@ internal sealed record BackupSecrets
     /// <summary>Gives them to an instance, in the place of its own.</summary>
     public void Restore(InstanceDirectory instance)
     {
-        instance.SetSecret(ServiceEnvironment.PrivacyKey, PrivacyKey);
+        // The privacy key last: a repeated restore takes it as the sign that the secrets are there.
         ApiKeyFile.Restore(instance, ApiKeys);
+        instance.SetSecret(ServiceEnvironment.PrivacyKey, PrivacyKey);
     }
 }

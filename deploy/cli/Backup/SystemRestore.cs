@@ -69,12 +69,15 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         report($"{messages:N0} messages are sent again; services skip those they already have");
 
         // Up to here nothing of the instance has changed; from here on it takes a moment.
+        UnfinishedRestore.Begin(instance, folder);
+        report("switching to the restored shop");
         await database.TakeOverAsync(cancellation);
         InstanceFiles.Restore(
             Path.Combine(folder, BackupManifest.Files), instance, IsShopOf(backup) ? backup.TakenAt : null);
         secrets?.Restore(instance);
         await InstanceFiles.FlushAsync([instance.Root], cancellation);
         await Leftovers.DeleteAsync(servers, cancellation);
+        UnfinishedRestore.End(instance);
     }
 
     private bool IsShopOf(BackupManifest backup) =>

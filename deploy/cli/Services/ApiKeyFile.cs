@@ -63,37 +63,46 @@ internal static class ApiKeyFile
 
     public static string ClearPath(InstanceDirectory instance) => Path.Combine(instance.Root, ClearFile);
 
-    /// <summary>Adds the keys that are missing; those that somebody else added stay.</summary>
+    /// <summary>Clear keys by client.</summary>
+    public static SortedDictionary<string, string> Read(InstanceDirectory instance) =>
+        instance.Load<SortedDictionary<string, string>>(ClearFile) ?? [];
+
+    /// <summary>
+    /// Adds the keys that are missing; those that somebody else added stay. A key whose hash was removed is revoked:
+    /// its client gets a new one.
+    /// </summary>
     /// <returns>Clear keys by client.</returns>
-    public static IReadOnlyDictionary<string, string> Ensure(InstanceDirectory instance)
+    public static IReadOnlyDictionary<string, string> Ensure(InstanceDirectory instance, Action<string>? report = null)
     {
-        var clear = instance.Load<SortedDictionary<string, string>>(ClearFile) ?? [];
-        var hashed = (instance.Load<HashedKeys>(HashedFile) ?? new HashedKeys()).Keys.ToList();
-        var before = (clear.Count, hashed.Count);
+        var clear = Read(instance);
+        var before = instance.Load<HashedKeys>(HashedFile)?.Keys;
+        var hashed = before?.ToList() ?? [];
         foreach (var (client, scopes, requestsPerSecond) in _clients)
         {
-            if (!clear.TryGetValue(client, out var key))
+            if (clear.TryGetValue(client, out var key) && before is not null)
             {
-                key = $"{client}-{RandomNumberGenerator.GetHexString(32, lowercase: true)}";
-                clear[client] = key;
+                if (before.Any(known => known.Sha256.Equals(HashOf(key), StringComparison.OrdinalIgnoreCase)))
+                {
+                    continue;
+                }
+
+                report?.Invoke($"the key of {client} was revoked: a new one is in {ClearPath(instance)}");
+                clear.Remove(client);
             }
 
-            var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
-            if (hashed.All(known => !known.Sha256.Equals(hash, StringComparison.OrdinalIgnoreCase)))
+            clear.TryAdd(client, $"{client}-{RandomNumberGenerator.GetHexString(32, lowercase: true)}");
+            hashed.Add(new HashedKey
             {
-                hashed.Add(new HashedKey
-                {
-                    Client = client,
-                    Sha256 = hash,
-                    Scopes = scopes,
-                    RequestsPerSecond = requestsPerSecond,
-                    Origins = client == Pages ? _ownMachine : null,
-                });
-            }
+                Client = client,
+                Sha256 = HashOf(clear[client]),
+                Scopes = scopes,
+                RequestsPerSecond = requestsPerSecond,
+                Origins = client == Pages ? _ownMachine : null,
+            });
         }
 
         // Written only when something is new: the services reload the file when it changes.
-        if (before != (clear.Count, hashed.Count))
+        if (hashed.Count != before?.Count)
         {
             instance.Save(ClearFile, clear);
             instance.Save(HashedFile, new HashedKeys { Keys = hashed });
@@ -105,6 +114,8 @@ internal static class ApiKeyFile
     /// <summary>Puts clear keys that come from elsewhere in the place of the instance's own.</summary>
     public static void Restore(InstanceDirectory instance, IReadOnlyDictionary<string, string> clear) =>
         instance.Save(ClearFile, clear);
+
+    private static string HashOf(string key) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
 
     // The console shows and operates what belongs to all the others.
     private static string[] ScopesOf(ServiceDefinition service) => service.Name switch

@@ -35,6 +35,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     public async Task UpAsync(UpOptions options, Action<string> report, CancellationToken cancellation)
     {
         using var alone = await LockAsync(report, cancellation);
+        UnfinishedRestore.RequireNone(instance);
         var servers = Choose(options);
         var building = options.Built
             ? Task.CompletedTask
@@ -52,7 +53,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             instance,
             addresses,
             await CreateDatabaseAsync(addresses, cancellation),
-            ApiKeyFile.Ensure(instance),
+            ApiKeyFile.Ensure(instance, report),
             options.SampleRatio);
         servers.Remember();
         await _services.TakePortsAsync(cancellation);
@@ -64,6 +65,11 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         foreach (var lost in settings.Remember(given))
         {
             report($"{lost} was set before and is not set now: using its default");
+        }
+
+        foreach (var kept in settings.Kept)
+        {
+            report($"{kept} is kept from an earlier start");
         }
 
         LogRotation.Start(instance);
@@ -145,6 +151,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         {
             _infrastructure.Purge();
             instance.Purge();
+            UnfinishedRestore.End(instance);
             report("data deleted");
         }
     }

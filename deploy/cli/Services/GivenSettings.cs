@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Services;
@@ -8,16 +9,18 @@ namespace Ecom.Cli.Services;
 /// </summary>
 /// <remarks>
 /// Only names are written to disk, for a value may be a secret; the values of a running service are in its own
-/// environment.
+/// environment. Retention is the exception: falling back to its default after a reboot would delete history.
 /// </remarks>
-internal sealed class GivenSettings
+internal sealed partial class GivenSettings
 {
     private const string File = "settings.json";
+    private const string RetentionFile = "config/retention.json";
     private const string Telemetry = "OTEL_";
 
     private readonly InstanceDirectory _instance;
     private readonly IReadOnlyDictionary<string, string> _given;
     private readonly SortedDictionary<string, string[]>? _before;
+    private readonly Dictionary<string, string> _retention;
 
     /// <param name="instance">Remembers what was given.</param>
     /// <param name="environment">The environment of the command.</param>
@@ -28,6 +31,7 @@ internal sealed class GivenSettings
     {
         _instance = instance;
         _before = instance.Load<SortedDictionary<string, string[]>>(File);
+        _retention = instance.Load<Dictionary<string, string>>(RetentionFile) ?? [];
         var settings = new Lazy<KnownSettings>(known);
         _given = environment
             .Where(variable => variable.Key.StartsWith(Telemetry, StringComparison.Ordinal)
@@ -46,10 +50,18 @@ internal sealed class GivenSettings
         }
     }
 
+    /// <summary>Retention from an earlier start that was not given again, as <c>name=value</c>.</summary>
+    public IEnumerable<string> Kept => _retention
+        .ExceptBy(_given.Keys, setting => setting.Key, StringComparer.OrdinalIgnoreCase)
+        .Select(setting => $"{setting.Key}={setting.Value}");
+
     /// <summary>What a service gets of it: its own settings, and those that all services read.</summary>
     public IReadOnlyDictionary<string, string> For(ServiceDefinition service)
     {
-        var own = _given.Where(variable => Concerns(variable.Key, service)).ToDictionary();
+        // Services read names in any case.
+        var own = _given.Concat(_retention).Where(variable => Concerns(variable.Key, service))
+            .DistinctBy(variable => variable.Key, StringComparer.OrdinalIgnoreCase)
+            .ToDictionary(StringComparer.OrdinalIgnoreCase);
         if (_instance.Processes.Find(service.Name) is { } running)
         {
             var environment = OwnProcesses.EnvironmentOf(running);
@@ -69,6 +81,8 @@ internal sealed class GivenSettings
         var now = new SortedDictionary<string, string[]>(
             environments.ToDictionary(service => service.Key, service => service.Value.Keys.Order().ToArray()));
         _instance.Save(File, now);
+        _instance.Save(RetentionFile, environments.Values.SelectMany(settings => settings)
+            .Where(setting => RetentionName().IsMatch(setting.Key)).DistinctBy(setting => setting.Key).ToDictionary());
         return [.. (_before ?? []).Values.SelectMany(names => names).Except(now.Values.SelectMany(names => names))];
     }
 
@@ -86,4 +100,8 @@ internal sealed class GivenSettings
     // Names of shells and tools begin with underscores, too.
     private static string? SectionOf(string name) =>
         name.IndexOf("__", StringComparison.Ordinal) is > 0 and var end ? name[..end] : null;
+
+    [GeneratedRegex(
+        @"^Retention__|__(?:Keep\w+Days|MetricDays|RetentionDays|AttributionWindow)$", RegexOptions.IgnoreCase)]
+    private static partial Regex RetentionName();
 }

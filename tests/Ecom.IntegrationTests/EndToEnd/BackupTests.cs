@@ -31,6 +31,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var manifest = await BackUpUnderLoadAsync();
         await EcomSystem.RemoveAsync(_lost.Root, default);
         await DamagedBackupsAreRefusedAsync();
+        await AnInterruptedRestoreIsNotStartedAsync();
 
         await new SystemRestore(_fresh).RunAsync(Backup, new RestoreOptions { Up = _built }, Tell, default);
 
@@ -177,6 +178,25 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var wrong = servers with { RabbitMq = new UriBuilder(servers.RabbitMq) { Password = "wrong" }.Uri };
         refused = await Assert.ThrowsAsync<SetupException>(() => Leftovers.CheckAsync(wrong, default));
         Assert.Contains("ECOM_RABBITMQ", refused.Message, StringComparison.Ordinal);
+    }
+
+    private async Task AnInterruptedRestoreIsNotStartedAsync()
+    {
+        using var interruption = new CancellationTokenSource();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => new SystemRestore(_fresh).RunAsync(
+            Backup, new RestoreOptions { Up = _built }, InterruptAtSwitch, interruption.Token));
+
+        var refused = await Assert.ThrowsAsync<SetupException>(
+            () => new EcomSystem(_fresh).UpAsync(_built, Tell, default));
+        Assert.StartsWith($"The restore of {Backup} was interrupted", refused.Message, StringComparison.Ordinal);
+
+        void InterruptAtSwitch(string line)
+        {
+            if (line.StartsWith("switching", StringComparison.Ordinal))
+            {
+                interruption.Cancel();
+            }
+        }
     }
 
     private async Task DamagedBackupsAreRefusedAsync()

@@ -43,6 +43,28 @@ public sealed class GivenSettingsTests : IAsyncLifetime
         Assert.Equal([Currency], third.Remember(SettingsOf(third)));
     }
 
+    [Theory]
+    [InlineData("ingestion", "Ingestion__KeepLogDays")]
+    [InlineData("feature-store", "FeatureStore__KeepEventDays")]
+    [InlineData("recommendation", "Recommendation__MetricDays")]
+    [InlineData("console", "Console__RetentionDays")]
+    [InlineData("fraud", "Retention__FailedDays")]
+    public void Retention_outlasts_a_reboot_until_another_is_given(string service, string name)
+    {
+        var first = Given((name, "3000"), (Currency, "EUR"));
+        first.Remember(SettingsOf(first));
+
+        var second = Given();
+        Assert.Equal("3000", SettingsOf(second)[service][name]);
+        Assert.Equal([$"{name}=3000"], second.Kept);
+        Assert.Equal([Currency], second.Remember(SettingsOf(second)));
+
+        var third = Given((name.ToUpperInvariant(), "900"));
+        third.Remember(SettingsOf(third));
+        Assert.Empty(third.Kept);
+        Assert.Equal(["900"], SettingsOf(Given())[service].Values);
+    }
+
     [Fact]
     public void A_system_that_was_started_before_names_were_remembered_keeps_its_settings()
     {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.Versioning;
+using Ecom.Cli.Backup;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Testing;
@@ -110,7 +111,7 @@ public sealed class InstanceTests : IDisposable
         var clear = ApiKeyFile.Ensure(instance);
         var hashed = instance.Load<HashedKeys>("config/keys.json")!;
         var partner = hashed.Keys[0] with { Client = "partner", Sha256 = new string('0', 64) };
-        instance.Save("config/keys.json", hashed with { Keys = [partner, .. hashed.Keys.Skip(1)] });
+        instance.Save("config/keys.json", hashed with { Keys = [partner, .. hashed.Keys] });
 
         var again = ApiKeyFile.Ensure(instance);
 
@@ -121,6 +122,26 @@ public sealed class InstanceTests : IDisposable
         var served = File.ReadAllText(ApiKeyFile.HashedPath(instance));
         Assert.DoesNotContain(clear["storefront"], served, StringComparison.Ordinal);
         Assert.Equal(OwnerOnly, File.GetUnixFileMode(ApiKeyFile.ClearPath(instance)));
+    }
+
+    [Fact]
+    public void A_revoked_key_comes_back_neither_with_a_backup_nor_with_a_start()
+    {
+        var instance = new InstanceDirectory(_folder);
+        var clear = ApiKeyFile.Ensure(instance);
+        var hashed = instance.Load<HashedKeys>("config/keys.json")!.Keys;
+        var leaked = hashed.Single(key => key.Client == "admin");
+        instance.Save("config/keys.json", new HashedKeys { Keys = [.. hashed.Except([leaked])] });
+        var said = new List<string>();
+
+        _ = BackupSecrets.Of(instance);
+        var again = ApiKeyFile.Ensure(instance, said.Add);
+
+        var now = instance.Load<HashedKeys>("config/keys.json")!.Keys;
+        Assert.NotEqual(leaked.Sha256, now.Single(key => key.Client == "admin").Sha256);
+        Assert.Equal("admin", Assert.Single(again.Except(clear)).Key);
+        Assert.StartsWith("the key of admin was revoked", Assert.Single(said), StringComparison.Ordinal);
+        Assert.Equal(again, ApiKeyFile.Ensure(instance));
     }
 
     [Fact]
