@@ -32,9 +32,9 @@ internal sealed partial class ShopFile(
         var version = File.GetLastWriteTimeUtc(PathIn(configuration)!);
         if (version != _taken)
         {
-            // A wrong file is logged once; the last right one stays in force.
-            _taken = version;
+            // A wrong file keeps failing, so that it is shown; the last right one stays in force.
             shop.Become(read.Create(Options.DefaultName));
+            _taken = version;
             LogTaken(shop.TimeZone.Id, shop.BaseCurrency);
         }
 

@@ -31,10 +31,11 @@ internal static class InstanceFiles
     /// <param name="instance">The instance.</param>
     /// <param name="savedAt">
     /// When this shop saved them; null if another one did. Accepted keys that were changed since stay as they are: what
-    /// was revoked must not come back.
+    /// was revoked must not come back. So does its retention.
     /// </param>
     public static void Restore(string folder, InstanceDirectory instance, DateTimeOffset? savedAt)
     {
+        var retention = savedAt is null ? [] : GivenSettings.RetentionOf(instance);
         var keys = ApiKeyFile.HashedPath(instance);
         string[] kept = File.GetLastWriteTimeUtc(keys) > savedAt ? [Path.GetRelativePath(instance.Root, keys)] : [];
         foreach (var file in _folders.SelectMany(part => Below(instance.Root, part)).Except(kept))
@@ -46,6 +47,10 @@ internal static class InstanceFiles
         {
             Copy(folder, file, instance.Root);
         }
+
+        instance.Save(GivenSettings.RetentionFile, retention
+            .UnionBy(GivenSettings.RetentionOf(instance), setting => setting.Key, StringComparer.OrdinalIgnoreCase)
+            .ToDictionary());
     }
 
     /// <summary>Waits until what was written to the disks of these paths would survive a power cut.</summary>

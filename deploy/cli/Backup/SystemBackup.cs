@@ -32,6 +32,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
         string folder, string secrets, Action<string> report, CancellationToken cancellation)
     {
         var unfinished = folder + ".unfinished";
+        UnfinishedRestore.RequireNone(instance);
         Require(folder, unfinished, secrets);
         using var alone = await instance.LockAsync("backup", report, cancellation);
         Directory.CreateDirectory(unfinished, OwnerOnly);

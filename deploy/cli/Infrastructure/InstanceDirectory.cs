@@ -108,8 +108,8 @@ internal sealed class InstanceDirectory
         }
         catch (JsonException broken)
         {
-            var advice = relative == SecretsFile
-                ? "Repair it or put a copy back: it holds the servers' passwords and the privacy key."
+            var advice = Path.GetDirectoryName(relative) is "secrets" or "config"
+                ? "Repair it or put a copy back: what it holds cannot be made again."
                 : "Delete it and try again.";
             throw new SetupException($"{path} cannot be read ({broken.Message}). {advice}", broken);
         }

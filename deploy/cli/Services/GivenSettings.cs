@@ -13,8 +13,9 @@ namespace Ecom.Cli.Services;
 /// </remarks>
 internal sealed partial class GivenSettings
 {
+    public const string RetentionFile = "config/retention.json";
+
     private const string File = "settings.json";
-    private const string RetentionFile = "config/retention.json";
     private const string Telemetry = "OTEL_";
 
     private readonly InstanceDirectory _instance;
@@ -31,7 +32,7 @@ internal sealed partial class GivenSettings
     {
         _instance = instance;
         _before = instance.Load<SortedDictionary<string, string[]>>(File);
-        _retention = instance.Load<Dictionary<string, string>>(RetentionFile) ?? [];
+        _retention = RetentionOf(instance);
         var settings = new Lazy<KnownSettings>(known);
         _given = environment
             .Where(variable => variable.Key.StartsWith(Telemetry, StringComparison.Ordinal)
@@ -54,6 +55,10 @@ internal sealed partial class GivenSettings
     public IEnumerable<string> Kept => _retention
         .ExceptBy(_given.Keys, setting => setting.Key, StringComparer.OrdinalIgnoreCase)
         .Select(setting => $"{setting.Key}={setting.Value}");
+
+    /// <summary>The retention that an instance has kept, by the names of its settings.</summary>
+    public static Dictionary<string, string> RetentionOf(InstanceDirectory instance) =>
+        instance.Load<Dictionary<string, string>>(RetentionFile) ?? [];
 
     /// <summary>What a service gets of it: its own settings, and those that all services read.</summary>
     public IReadOnlyDictionary<string, string> For(ServiceDefinition service)

@@ -8,13 +8,16 @@ public sealed class DamagedSecretsTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    [Fact]
-    public void Nobody_is_advised_to_delete_the_privacy_key()
+    [Theory]
+    [InlineData("secrets/secrets.json")]
+    [InlineData("config/keys.json")]
+    [InlineData("config/retention.json")]
+    public void Nobody_is_advised_to_delete_keys_or_retention(string file)
     {
         var instance = new InstanceDirectory(_folder.FullName);
-        var path = instance.WritePrivate("secrets/secrets.json", """{ "privacy": "abc", """);
+        var path = instance.WritePrivate(file, """{ "privacy": "abc", """);
 
-        var failure = Assert.Throws<SetupException>(() => instance.Secret("privacy"));
+        var failure = Assert.Throws<SetupException>(() => instance.Load<object>(file));
 
         Assert.Contains("Repair it or put a copy back", failure.Message, StringComparison.Ordinal);
         Assert.Contains("abc", File.ReadAllText(path), StringComparison.Ordinal);

@@ -32,4 +32,36 @@ public sealed class InstanceFilesTests : IDisposable
         Assert.Equal("monday", File.ReadAllText(shop));
         Assert.False(File.Exists(model));
     }
+
+    [Theory]
+    [InlineData(true, "0")]
+    [InlineData(false, "500")]
+    public void A_shop_keeps_its_own_retention_and_takes_the_rest_from_the_backup(bool isSameShop, string logDays)
+    {
+        var instance = new InstanceDirectory(Path.Combine(_folder, "instance"));
+        var backup = Path.Combine(_folder, "backup");
+        instance.WritePrivate(
+            GivenSettings.RetentionFile, """{ "Ingestion__KeepLogDays": "500", "Retention__InboxDays": "20" }""");
+        InstanceFiles.Save(instance, backup);
+        instance.WritePrivate(GivenSettings.RetentionFile, """{ "Ingestion__KeepLogDays": "0" }""");
+
+        InstanceFiles.Restore(backup, instance, isSameShop ? DateTimeOffset.UtcNow : null);
+
+        var retention = GivenSettings.RetentionOf(instance);
+        Assert.Equal((logDays, "20"), (retention["Ingestion__KeepLogDays"], retention["Retention__InboxDays"]));
+    }
+
+    [Fact]
+    public async Task A_shop_that_is_half_restored_is_not_backed_up()
+    {
+        var instance = new InstanceDirectory(Path.Combine(_folder, "instance"));
+        var backup = new SystemBackup(
+            instance, $"Host=127.0.0.1;Port={new Uri(Testing.AbsentService.Address).Port}", TimeProvider.System);
+        UnfinishedRestore.Begin(instance, "monday");
+
+        var refused = await Assert.ThrowsAsync<SetupException>(
+            () => backup.RunAsync(Path.Combine(_folder, "tuesday"), Path.Combine(_folder, "keys"), _ => { }, default));
+
+        Assert.StartsWith("The restore of monday was interrupted", refused.Message, StringComparison.Ordinal);
+    }
 }
