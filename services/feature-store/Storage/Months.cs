@@ -16,10 +16,7 @@ internal sealed class Months(NpgsqlDataSource database, TimeProvider clock)
     private static readonly TimeSpan _trusted = TimeSpan.FromMinutes(1);
     private readonly ConcurrentDictionary<DateOnly, DateTimeOffset> _known = new();
 
-    /// <summary>
-    /// Makes what is missing, in a transaction of its own. Call it before the writing transaction: one that holds the
-    /// table would wait for itself.
-    /// </summary>
+    /// <summary>Makes what is missing, on a connection of its own. Call it before the writing transaction.</summary>
     public async Task EnsureAsync(IEnumerable<DateTimeOffset> times, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
@@ -29,7 +26,8 @@ internal sealed class Months(NpgsqlDataSource database, TimeProvider clock)
             .Distinct().Where(month => !IsKnown(month)).Order();
         foreach (var month in missing)
         {
-            await CreateAsync(month, cancellation);
+            var name = month.ToString(NameFormat, CultureInfo.InvariantCulture);
+            await Partitions.AddAsync(database, "shop_events", name, month, month.AddMonths(1), cancellation);
             _known[month] = now;
         }
     }
@@ -62,23 +60,5 @@ internal sealed class Months(NpgsqlDataSource database, TimeProvider clock)
         }
 
         return dropped;
-    }
-
-    private async Task CreateAsync(DateOnly month, CancellationToken cancellation)
-    {
-        var name = month.ToString(NameFormat, CultureInfo.InvariantCulture);
-        var from = month.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        var to = month.AddMonths(1).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        var sql = $"""
-            create table if not exists shop_events_{name} partition of shop_events
-            for values from ('{from} 00:00+00') to ('{to} 00:00+00')
-            """;
-
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await connection.ExecuteAsync(
-            "select pg_advisory_xact_lock(hashtext('months ' || current_schema()))", null, cancellation);
-        await connection.ExecuteAsync(sql, null, cancellation);
-        await transaction.CommitAsync(cancellation);
     }
 }

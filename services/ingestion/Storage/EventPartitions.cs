@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
@@ -18,27 +19,14 @@ internal sealed class EventPartitions(NpgsqlDataSource database)
         }
 
         var name = day.ToString("yyyyMMdd", CultureInfo.InvariantCulture);
-        var from = day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        var to = day.AddDays(1).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        await Partitions.AddAsync(database, "events", name, day, day.AddDays(1), cancellation);
 
-        // Identifiers and bounds of a partition cannot be parameters; all three are digits made here. Nothing looks for
-        // bodies, and comparing thousands of them for statistics costs PostgreSQL more than the statistics of the rest.
-        await using var command = database.CreateCommand($"""
-            create table if not exists events_{name} partition of events
-            for values from ('{from} 00:00:00+00') to ('{to} 00:00:00+00');
-            alter table events_{name} alter column body set statistics 0, alter column link_body set statistics 0
-            """);
-        try
-        {
-            await command.ExecuteNonQueryAsync(cancellation);
-        }
-        catch (PostgresException error) when (error.SqlState
-            is PostgresErrorCodes.DuplicateTable or PostgresErrorCodes.UniqueViolation
-            or PostgresErrorCodes.InvalidObjectDefinition)
-        {
-            // Another replica made it in the same moment.
-        }
-
+        // Nothing looks for bodies, and comparing thousands of them for statistics costs PostgreSQL more than the
+        // statistics of the rest.
+        await database.ExecuteAsync(
+            $"alter table events_{name} alter column body set statistics 0, alter column link_body set statistics 0",
+            null,
+            cancellation);
         _known[day] = true;
     }
 }

@@ -1,11 +1,55 @@
+using System.Globalization;
 using Npgsql;
 
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>Drops old partitions of a table that is partitioned by time.</summary>
+/// <summary>Adds and drops partitions of a table that is partitioned by time, while it is in use.</summary>
 public static class Partitions
 {
     private const int PatienceSeconds = 300;
+
+    /// <summary>Adds the table <c>parent_suffix</c> unless it exists.</summary>
+    /// <remarks>
+    /// It is created on its own and then attached. <c>create table … partition of</c> would wait for every reader of
+    /// the parent, such as a backup, and all writers would wait behind it.
+    /// </remarks>
+    /// <param name="database">The service's database.</param>
+    /// <param name="parent">The partitioned table, in lower case.</param>
+    /// <param name="suffix">Digits and underscores.</param>
+    /// <param name="from">The first day (UTC).</param>
+    /// <param name="to">The day after the last.</param>
+    /// <param name="cancellation">Leaves nothing behind.</param>
+    public static async Task AddAsync(
+        NpgsqlDataSource database,
+        string parent,
+        string suffix,
+        DateOnly from,
+        DateOnly to,
+        CancellationToken cancellation)
+    {
+        const string Lock = "select pg_advisory_xact_lock(hashtext(current_schema() || '.' || @name))";
+        const string Exists = """
+            select exists (
+                select from pg_class where relnamespace = current_schema()::regnamespace and relname = @name::name)
+            """;
+
+        // Names and bounds cannot be parameters.
+        var name = $"{parent}_{suffix}";
+        var create = string.Create(CultureInfo.InvariantCulture, $"""
+            create table {name} (like {parent} including all excluding identity excluding indexes);
+            alter table {parent} attach partition {name} for values from ('{from:O} 00:00+00') to ('{to:O} 00:00+00')
+            """);
+
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(Lock, new { name }, cancellation);
+        if (!await connection.QuerySingleAsync<bool>(Exists, new { name }, cancellation))
+        {
+            await connection.ExecuteAsync(create, null, cancellation);
+        }
+
+        await transaction.CommitAsync(cancellation);
+    }
 
     /// <summary>
     /// Drops tables named <c>parent_suffix</c>, oldest name first. Each is detached concurrently before, so that
@@ -40,10 +84,13 @@ public static class Partitions
         {
             try
             {
-                if (table.IsAttached)
+                if (table.IsDetaching)
                 {
-                    var how = table.IsDetaching ? "finalize" : "concurrently";
-                    await Run($"alter table {parent} detach partition \"{table.Name}\" {how}");
+                    await FinishDetachingAsync(connection, parent, table.Name, cancellation);
+                }
+                else if (table.IsAttached)
+                {
+                    await Run($"alter table {parent} detach partition \"{table.Name}\" concurrently");
                 }
 
                 await Run($"drop table \"{table.Name}\"");
@@ -55,6 +102,22 @@ public static class Partitions
         }
 
         return [.. due.Select(table => table.Name)];
+    }
+
+    // Fails rather than wait for a backup: no partition could be added meanwhile, and a parallel pg_dump gives up when
+    // somebody waits for one of its tables.
+    private static async Task FinishDetachingAsync(
+        NpgsqlConnection connection, string parent, string name, CancellationToken cancellation)
+    {
+        var sql = $"""
+            set local lock_timeout = '5s';
+            lock table "{name}" nowait;
+            alter table {parent} detach partition "{name}" finalize
+            """;
+
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(sql, null, cancellation);
+        await transaction.CommitAsync(cancellation);
     }
 
     private sealed record Table
