@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Import;
 
@@ -38,6 +39,7 @@ internal sealed record ShopSettings(string Currency, string TimeZone)
                 ?? (string?)stated?["baseCurrency"] ?? "GBP",
             Value("Shop__TimeZone") ?? (string?)stated?["timeZone"] ?? "UTC");
 
-        string? Value(string name) => running.GetValueOrDefault(name) ?? Environment.GetEnvironmentVariable(name);
+        string? Value(string name) => running.GetValueOrDefault(name) ?? Environment.GetEnvironmentVariable(name)
+            ?? GivenSettings.ShopOf(instance).GetValueOrDefault(name);
     }
 }

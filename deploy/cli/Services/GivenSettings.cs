@@ -9,11 +9,13 @@ namespace Ecom.Cli.Services;
 /// </summary>
 /// <remarks>
 /// Only names are written to disk, for a value may be a secret; the values of a running service are in its own
-/// environment. Retention is the exception: falling back to its default after a reboot would delete history.
+/// environment. Retention and the shop's description are exceptions: falling back to their defaults after a reboot
+/// would delete history, or mix amounts in two currencies.
 /// </remarks>
 internal sealed partial class GivenSettings
 {
     public const string RetentionFile = "config/retention.json";
+    public const string ShopFile = "config/shop-variables.json";
 
     private const string File = "settings.json";
     private const string Telemetry = "OTEL_";
@@ -21,7 +23,7 @@ internal sealed partial class GivenSettings
     private readonly InstanceDirectory _instance;
     private readonly IReadOnlyDictionary<string, string> _given;
     private readonly SortedDictionary<string, string[]>? _before;
-    private readonly Dictionary<string, string> _retention;
+    private readonly Dictionary<string, string> _kept;
 
     /// <param name="instance">Remembers what was given.</param>
     /// <param name="environment">The environment of the command.</param>
@@ -32,7 +34,7 @@ internal sealed partial class GivenSettings
     {
         _instance = instance;
         _before = instance.Load<SortedDictionary<string, string[]>>(File);
-        _retention = RetentionOf(instance);
+        _kept = RetentionOf(instance).Concat(ShopOf(instance)).ToDictionary();
         var settings = new Lazy<KnownSettings>(known);
         _given = environment
             .Where(variable => variable.Key.StartsWith(Telemetry, StringComparison.Ordinal)
@@ -51,8 +53,8 @@ internal sealed partial class GivenSettings
         }
     }
 
-    /// <summary>Retention from an earlier start that was not given again, as <c>name=value</c>.</summary>
-    public IEnumerable<string> Kept => _retention
+    /// <summary>What is kept from an earlier start and was not given again, as <c>name=value</c>.</summary>
+    public IEnumerable<string> Kept => _kept
         .ExceptBy(_given.Keys, setting => setting.Key, StringComparer.OrdinalIgnoreCase)
         .Select(setting => $"{setting.Key}={setting.Value}");
 
@@ -60,11 +62,15 @@ internal sealed partial class GivenSettings
     public static Dictionary<string, string> RetentionOf(InstanceDirectory instance) =>
         instance.Load<Dictionary<string, string>>(RetentionFile) ?? [];
 
+    /// <summary>The variables about its shop that an instance has kept.</summary>
+    public static Dictionary<string, string> ShopOf(InstanceDirectory instance) =>
+        instance.Load<Dictionary<string, string>>(ShopFile) ?? [];
+
     /// <summary>What a service gets of it: its own settings, and those that all services read.</summary>
     public IReadOnlyDictionary<string, string> For(ServiceDefinition service)
     {
         // Services read names in any case.
-        var own = _given.Concat(_retention).Where(variable => Concerns(variable.Key, service))
+        var own = _given.Concat(_kept).Where(variable => Concerns(variable.Key, service))
             .DistinctBy(variable => variable.Key, StringComparer.OrdinalIgnoreCase)
             .ToDictionary(StringComparer.OrdinalIgnoreCase);
         if (_instance.Processes.Find(service.Name) is { } running)
@@ -86,8 +92,9 @@ internal sealed partial class GivenSettings
         var now = new SortedDictionary<string, string[]>(
             environments.ToDictionary(service => service.Key, service => service.Value.Keys.Order().ToArray()));
         _instance.Save(File, now);
-        _instance.Save(RetentionFile, environments.Values.SelectMany(settings => settings)
-            .Where(setting => RetentionName().IsMatch(setting.Key)).DistinctBy(setting => setting.Key).ToDictionary());
+        var all = environments.Values.SelectMany(settings => settings).DistinctBy(setting => setting.Key).ToArray();
+        _instance.Save(RetentionFile, all.Where(setting => RetentionName().IsMatch(setting.Key)).ToDictionary());
+        _instance.Save(ShopFile, all.Where(setting => ShopName().IsMatch(setting.Key)).ToDictionary());
         return [.. (_before ?? []).Values.SelectMany(names => names).Except(now.Values.SelectMany(names => names))];
     }
 
@@ -109,4 +116,7 @@ internal sealed partial class GivenSettings
     [GeneratedRegex(
         @"^Retention__|__(?:Keep\w+Days|MetricDays|RetentionDays|AttributionWindow)$", RegexOptions.IgnoreCase)]
     private static partial Regex RetentionName();
+
+    [GeneratedRegex("^Shop__(?!Path$)|^Ingestion__Rates__|__BaseCurrency$", RegexOptions.IgnoreCase)]
+    private static partial Regex ShopName();
 }

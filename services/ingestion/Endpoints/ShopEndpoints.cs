@@ -54,7 +54,7 @@ internal static class ShopEndpoints
         if (Fixed(ShopDescription.Of(shop.Description), stated, configuration) is { } variable)
         {
             return Conflict($"{variable} is set in the environment of the services, which takes precedence. Start them "
-                + "without it, then set it here.");
+                + "without it (./ecom up keeps it in .local/config/shop-variables.json), then set it here.");
         }
 
         if (options.BaseCurrency != shop.BaseCurrency

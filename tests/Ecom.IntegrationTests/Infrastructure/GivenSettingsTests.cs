@@ -9,6 +9,7 @@ namespace Ecom.IntegrationTests.Infrastructure;
 public sealed class GivenSettingsTests : IAsyncLifetime
 {
     private const string Currency = "Ingestion__BaseCurrency";
+    private const string Ahead = "Ingestion__PartitionDaysAhead";
 
     private static readonly ServiceDefinition _ingestion = ServiceDefinition.All.Single(s => s.Name == "ingestion");
     private static readonly ServiceDefinition _fraud = ServiceDefinition.All.Single(s => s.Name == "fraud");
@@ -27,20 +28,20 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     [Fact]
     public async Task A_running_service_keeps_what_is_not_given_again_and_no_value_is_written()
     {
-        var first = Given((Currency, "EUR"));
+        var first = Given((Ahead, "17"));
         first.Remember(SettingsOf(first));
         Run(first.For(_ingestion));
 
         var second = Given();
-        Assert.Equal("EUR", second.For(_ingestion)[Currency]);
+        Assert.Equal("17", second.For(_ingestion)[Ahead]);
         Assert.Empty(second.Remember(SettingsOf(second)));
-        Assert.Equal("CHF", Given((Currency, "CHF")).For(_ingestion)[Currency]);
-        Assert.DoesNotContain("EUR", await File.ReadAllTextAsync(Path.Combine(_instance.Root, "settings.json")));
+        Assert.Equal("9", Given((Ahead, "9")).For(_ingestion)[Ahead]);
+        Assert.DoesNotContain("17", await File.ReadAllTextAsync(Path.Combine(_instance.Root, "settings.json")));
 
         await StopAsync();
         var third = Given();
         Assert.Empty(third.For(_ingestion));
-        Assert.Equal([Currency], third.Remember(SettingsOf(third)));
+        Assert.Equal([Ahead], third.Remember(SettingsOf(third)));
     }
 
     [Theory]
@@ -49,15 +50,18 @@ public sealed class GivenSettingsTests : IAsyncLifetime
     [InlineData("recommendation", "Recommendation__MetricDays")]
     [InlineData("console", "Console__RetentionDays")]
     [InlineData("fraud", "Retention__FailedDays")]
-    public void Retention_outlasts_a_reboot_until_another_is_given(string service, string name)
+    [InlineData("ingestion", Currency)]
+    [InlineData("ingestion", "Ingestion__Rates__0__Rate")]
+    [InlineData("forecasting", "Shop__TimeZone")]
+    public void Retention_and_the_shop_outlast_a_reboot_until_another_is_given(string service, string name)
     {
-        var first = Given((name, "3000"), (Currency, "EUR"));
+        var first = Given((name, "3000"), (Ahead, "17"));
         first.Remember(SettingsOf(first));
 
         var second = Given();
         Assert.Equal("3000", SettingsOf(second)[service][name]);
         Assert.Equal([$"{name}=3000"], second.Kept);
-        Assert.Equal([Currency], second.Remember(SettingsOf(second)));
+        Assert.Equal([Ahead], second.Remember(SettingsOf(second)));
 
         var third = Given((name.ToUpperInvariant(), "900"));
         third.Remember(SettingsOf(third));
