@@ -124,11 +124,14 @@ internal sealed class ScoredCustomers(NpgsqlDataSource database)
             "expectedSpend" => "expected_spend",
             _ => "at_risk",
         };
+
+        // Behind an "or", a small segment would be looked for among all predictions.
+        var inSegment = segment is null
+            ? ""
+            : "and customer_id in (select customer_id from customer_segments where segment = @segment)";
         var sql = $"""
             {Select}
-            where model_version is not null and (@segment::text is null or exists (
-                select from customer_segments s
-                where s.customer_id = predictions.customer_id and s.segment = @segment))
+            where model_version is not null {inSegment}
             order by {column} desc, customer_id
             offset @skip limit @count
             """;

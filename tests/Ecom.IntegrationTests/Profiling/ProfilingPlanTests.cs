@@ -105,6 +105,20 @@ public sealed class ProfilingPlanTests(Backends backends)
     }
 
     [Fact]
+    public async Task The_top_customers_of_a_small_segment_are_found_without_reading_the_others()
+    {
+        await RunAsync($"""
+            insert into predictions (
+                customer_id, model_version, buys_30_days, buys_90_days, expected_spend, at_risk, made_at)
+            select 'c' || i, 1, 0.1, 0.2, i, i, now() from generate_series(1, {Many}) i;
+            update customer_segments set segment = 'Few' where substr(customer_id, 2)::int % {Rare} = 0;
+            analyze predictions, customer_segments;
+            """);
+        await AssertCheapAsync<ScoredCustomers>(async scored =>
+            Assert.Equal(Many / Rare, (await scored.ReadAsync("atRisk", "Few", 0, Page, default)).Count));
+    }
+
+    [Fact]
     public async Task An_audience_is_filled_in_one_pass_whatever_the_statistics_say()
     {
         await RunAsync("""
