@@ -5,6 +5,7 @@ using Ecom.Cli.Services;
 using Ecom.Cli.Verify;
 using Ecom.Testing;
 using Npgsql;
+using StackExchange.Redis;
 using Xunit;
 using Xunit.Abstractions;
 
@@ -64,6 +65,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         // So does a reader that had gone on after the backup.
         var ahead = await client.GetAsync("ingestion", "/v1/log?after=5000000000-7", default);
         Assert.Contains("o-later-0", ahead!.ToJsonString(), StringComparison.Ordinal);
+        await ReplacingLeavesNothingNewerAsync(manifest);
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -164,6 +166,40 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         {
             type = "track", @event = name, messageId = $"{name}-{id}", userId = customer, properties,
         };
+    }
+
+    // Stops once the shop is switched over: starting it is the same as on new servers.
+    private async Task ReplacingLeavesNothingNewerAsync(BackupManifest manifest)
+    {
+        var system = new EcomSystem(_fresh);
+        var servers = await system.StartServersAsync(_built, Tell, default);
+        await Eventually.BeTrueAsync(HasLaterProfileAsync);
+        using var done = new CancellationTokenSource();
+        var isSwitching = false;
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => new SystemRestore(_fresh).RunAsync(
+            Backup, new RestoreOptions { Replace = true, Up = _built }, StopAfterSwitch, done.Token));
+
+        UnfinishedRestore.RequireNone(_fresh);
+        var database = new RestoredDatabase(servers.Postgres, system.Owners);
+        Assert.Equal(manifest.Events, await database.CountEventsAsync(default));
+        Assert.False(await HasLaterProfileAsync());
+
+        async Task<bool> HasLaterProfileAsync()
+        {
+            await using var redis = await ConnectionMultiplexer.ConnectAsync(servers.Redis);
+            return await redis.GetDatabase().KeyExistsAsync("profiling:profile:{c-r-0}");
+        }
+
+        void StopAfterSwitch(string line)
+        {
+            if (isSwitching)
+            {
+                done.Cancel();
+            }
+
+            isSwitching |= line.StartsWith("switching", StringComparison.Ordinal);
+        }
     }
 
     private async Task WrongServersLeaveTheShopRunningAsync()

@@ -5,7 +5,9 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
+using Ecom.FeatureStore.Storage;
 using Ecom.Features;
+using Ecom.Features.Online;
 using Ecom.ServiceDefaults.Online;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -41,6 +43,28 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         await Eventually.BeTrueAsync(() => Task.FromResult(Active.Number == 3));
         Assert.NotEqual("older", Active.Definitions);
         Assert.True(await EqualsExpectedAsync() > 1);
+    }
+
+    [Fact]
+    public async Task A_rebuild_resumes_after_the_last_message_that_it_noted()
+    {
+        await PublishAsync(40);
+        await RecordedAsync();
+        var online = Store.Services.GetRequiredService<OnlineFeatures>();
+        var all = await Store.Services.GetRequiredService<EventHistory>()
+            .MessagesAsync(online.Set.Events, DateTimeOffset.UnixEpoch, Guid.Empty, 100, default).ToArrayAsync();
+        var fill = await Store.Services.GetRequiredService<LogFills>().FindNewestAsync(default);
+        await Store.Services.GetRequiredService<GenerationWriter>()
+            .FillAsync(online.InGeneration(2), all[..20], default);
+
+        await ScalarAsync($"""
+            insert into generations (generation, state, definitions, epoch, done, reached)
+            select 2, 'building', definitions, epoch, 9000, '{fill?.Fill}:{all[19].MessageId}' from generations
+            """);
+
+        await Eventually.BeTrueAsync(() => Task.FromResult(Active.Number == 2));
+        Assert.Equal(2, await EqualsExpectedAsync());
+        Assert.Equal(9000 + all[20..].Sum(message => message.Events.Count), Active.Done);
     }
 
     [Fact]
