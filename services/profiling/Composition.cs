@@ -26,7 +26,7 @@ internal static class Composition
     {
         builder.AddServiceDefaults("profiling");
         builder.AddPostgres(typeof(Composition).Assembly);
-        builder.AddRedis();
+        builder.AddRedis(hasFallback: true);
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.Services.AddHostedService<ModelSweep>();
         builder.AddServiceClient(NextProducts.Service);

@@ -27,7 +27,7 @@ internal static class Composition
     {
         builder.AddServiceDefaults("recommendation");
         builder.AddPostgres(typeof(Composition).Assembly);
-        builder.AddRedis();
+        builder.AddRedis(hasFallback: true);
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.Services.AddHostedService<ModelSweep>();
 

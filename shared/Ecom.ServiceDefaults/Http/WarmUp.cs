@@ -3,6 +3,7 @@ using System.Net;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using OpenTelemetry;
@@ -15,16 +16,25 @@ namespace Ecom.ServiceDefaults.Http;
 /// </summary>
 public static partial class WarmUp
 {
+    private static readonly TimeSpan _longest = TimeSpan.FromSeconds(10);
+
     /// <summary>
     /// Asks for a path as soon as the server listens, in the background, with the service's own key like any client.
+    /// The service is not ready until then, for at most ten seconds.
     /// </summary>
     /// <remarks>For a program's entry point: a service in a test does without it.</remarks>
     /// <param name="app">The service.</param>
     /// <param name="path">With its query. A GET of it must change nothing.</param>
     /// <param name="rehearse">Runs what no such request reaches, and changes nothing either.</param>
     public static void WarmUpAtStart(
-        this WebApplication app, string path, Func<IServiceProvider, CancellationToken, Task>? rehearse = null) =>
-        app.Lifetime.ApplicationStarted.Register(() => _ = Task.Run(() => RunAsync(app, path, rehearse)));
+        this WebApplication app, string path, Func<IServiceProvider, CancellationToken, Task>? rehearse = null)
+    {
+        var check = new WarmUpCheck();
+        app.Services.GetRequiredService<IOptions<HealthCheckServiceOptions>>().Value.Registrations
+            .Add(new HealthCheckRegistration("warm-up", check, failureStatus: null, tags: ["ready"]));
+        app.Lifetime.ApplicationStarted.Register(
+            () => check.End = Task.WhenAny(Task.Run(() => RunAsync(app, path, rehearse)), Task.Delay(_longest)));
+    }
 
     /// <summary>Where a server is reached from its own machine, given what it listens on.</summary>
     internal static Uri LocalOf(Uri listened) =>
@@ -76,4 +86,13 @@ public static partial class WarmUp
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Not warmed up, so the first answers take longer: {Reason}")]
     private static partial void LogFailed(ILogger logger, string reason);
+
+    private sealed class WarmUpCheck : IHealthCheck
+    {
+        public Task? End { get; set; }
+
+        public Task<HealthCheckResult> CheckHealthAsync(
+            HealthCheckContext context, CancellationToken cancellationToken = default) => Task.FromResult(
+            End is { IsCompleted: true } ? HealthCheckResult.Healthy() : HealthCheckResult.Unhealthy("Warming up."));
+    }
 }

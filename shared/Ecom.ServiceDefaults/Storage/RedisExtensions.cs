@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 using StackExchange.Redis;
 
 namespace Ecom.ServiceDefaults.Storage;
@@ -13,8 +12,10 @@ public static class RedisExtensions
     /// Adds the connection of <c>ConnectionStrings:Redis</c>, which reconnects by itself and need not be up at
     /// start.
     /// </summary>
+    /// <param name="builder">The service.</param>
+    /// <param name="hasFallback">Whether it answers without Redis, and so stays ready during an outage.</param>
     /// <exception cref="InvalidOperationException">When the connection string is not configured.</exception>
-    public static WebApplicationBuilder AddRedis(this WebApplicationBuilder builder)
+    public static WebApplicationBuilder AddRedis(this WebApplicationBuilder builder, bool hasFallback = false)
     {
         var configured = builder.Configuration.GetConnectionString("Redis")
             ?? throw new InvalidOperationException("ConnectionStrings:Redis is not configured.");
@@ -25,6 +26,8 @@ public static class RedisExtensions
             services.GetRequiredService<IConnectionMultiplexer>(),
             OptionsOf(configured, $"{services.GetRequiredService<ServiceIdentity>().Name}-bulk")));
         builder.Services.AddSingleton<RedisEpoch>();
+        builder.Services.AddSingleton(
+            services => new RedisCheck(services.GetRequiredService<IConnectionMultiplexer>(), hasFallback));
         builder.Services.AddHealthChecks().AddCheck<RedisCheck>("redis", tags: ["ready"]);
         return builder;
     }
@@ -41,18 +44,5 @@ public static class RedisExtensions
         options.AllowAdmin = true;
         options.ClientName = client;
         return options;
-    }
-
-    private sealed class RedisCheck(IConnectionMultiplexer redis) : IHealthCheck
-    {
-        public async Task<HealthCheckResult> CheckHealthAsync(
-            HealthCheckContext context, CancellationToken cancellationToken = default)
-        {
-            var latency = await redis.GetDatabase().PingAsync();
-            return HealthCheckResult.Healthy(data: new Dictionary<string, object>
-            {
-                ["latencyMs"] = latency.TotalMilliseconds,
-            });
-        }
     }
 }

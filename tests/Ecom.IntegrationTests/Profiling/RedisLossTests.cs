@@ -21,8 +21,11 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         await ReadProfileAsync("ann", p => p is { Orders: 1, Spent: 2_000 });
         await Eventually.BeTrueAsync(async () => await WaitingAsync() == 0);
 
+        using var client = Service.CreateClient("read");
+        await client.GetStringAsync("/health/ready?brief=true");
         await _own.StopAsync();
-        using var away = await Service.CreateClient("read").GetAsync("/v1/customers/ann/profile");
+        Assert.Contains("Redis is down", await client.GetStringAsync("/health/ready?brief=true"));
+        using var away = await client.GetAsync("/v1/customers/ann/profile");
         Assert.True(away.IsSuccessStatusCode, await away.Content.ReadAsStringAsync());
 
         _own.DeleteFiles();

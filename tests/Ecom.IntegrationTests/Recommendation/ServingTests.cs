@@ -216,7 +216,10 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("p1", 1)));
         await host.AskAsync("customerId=ann", answer => !answer.Products.Contains("p1"));
 
+        using var balancer = host.Service.CreateClient(null);
+        await balancer.GetStringAsync("/health/ready?brief=true");
         await redis.KillAsync();
+        Assert.Contains("Redis is down", await balancer.GetStringAsync("/health/ready?brief=true"));
         await Eventually.BeTrueAsync(async () =>
             (await FilteredAsync(host, "customerId=ann")) is { DegradedBecause: "redis_away" } answer
             && !answer.Products.Contains("p1"));

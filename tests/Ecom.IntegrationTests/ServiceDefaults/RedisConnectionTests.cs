@@ -4,6 +4,7 @@ using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using StackExchange.Redis;
 using Xunit;
 
@@ -29,5 +30,23 @@ public sealed class RedisConnectionTests(Backends backends) : IClassFixture<Back
         await redis.StartAsync();
 
         await Eventually.BeTrueAsync(() => Task.FromResult(connection.IsConnected));
+    }
+
+    [Fact]
+    public async Task Only_a_service_with_a_fallback_that_has_reached_Redis_once_does_without_it()
+    {
+        var redis = await backends.StartOwnRedisAsync();
+        var options = ConfigurationOptions.Parse(redis.Configuration);
+        options.BacklogPolicy = BacklogPolicy.FailFast;
+        await using var connection = await ConnectionMultiplexer.ConnectAsync(options);
+        var (tolerant, dependent) = (new RedisCheck(connection, true), new RedisCheck(connection, false));
+        Assert.Equal(HealthStatus.Healthy, (await tolerant.CheckHealthAsync(new())).Status);
+        Assert.Equal(HealthStatus.Healthy, (await dependent.CheckHealthAsync(new())).Status);
+
+        await redis.KillAsync();
+
+        Assert.Equal(HealthStatus.Degraded, (await tolerant.CheckHealthAsync(new())).Status);
+        await Assert.ThrowsAnyAsync<RedisException>(() => dependent.CheckHealthAsync(new()));
+        await Assert.ThrowsAnyAsync<RedisException>(() => new RedisCheck(connection, true).CheckHealthAsync(new()));
     }
 }

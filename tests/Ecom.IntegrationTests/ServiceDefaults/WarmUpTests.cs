@@ -6,6 +6,7 @@ using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Npgsql;
 using StackExchange.Redis;
 using Xunit;
@@ -24,13 +25,14 @@ public sealed class WarmUpTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(asked, WarmUp.LocalOf(new Uri(listened)).AbsoluteUri);
 
     [Fact]
-    public async Task Fraud_asks_with_its_own_key_and_keeps_nothing_of_its_rehearsal()
+    public async Task Fraud_asks_with_its_own_key_before_it_is_ready_and_keeps_nothing_of_its_rehearsal()
     {
         const string Kept = """
             select (select count(*) from decisions) + (select count(*) from sightings) + (select count(*) from outbox)
                 + (select count(*) from uncounted) + (select count(*) from recent_changes)
             """;
         var callers = new ConcurrentQueue<string>();
+        Task<HealthStatus> atStart = null!;
         var rehearsed = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
 
         await using var fraud = await ServiceHost.StartAsync(
@@ -48,6 +50,7 @@ public sealed class WarmUpTests(Backends backends) : IClassFixture<Backends>
                     rehearsed.SetResult(Rehearsal.RunAsync(services, cancellation));
                     return Task.CompletedTask;
                 });
+                atStart = StatusAsync(app.Services);
             },
             new Dictionary<string, string?>
             {
@@ -58,10 +61,16 @@ public sealed class WarmUpTests(Backends backends) : IClassFixture<Backends>
         await await rehearsed.Task.WaitAsync(TimeSpan.FromMinutes(1));
 
         Assert.Equal(["client-admin /health/live"], callers);
+        Assert.Equal(HealthStatus.Unhealthy, await atStart);
+        await Eventually.ReadAsync(() => StatusAsync(fraud.Services), status => status == HealthStatus.Healthy);
         var database = fraud.Services.GetRequiredService<NpgsqlDataSource>();
         Assert.Equal(0, await database.ExecuteScalarAsync<long>(Kept, null, default));
         var keys = await fraud.Services.GetRequiredService<IConnectionMultiplexer>().GetDatabase()
             .ExecuteAsync("keys", "*{*");
         Assert.Empty((string[])keys!);
     }
+
+    private static async Task<HealthStatus> StatusAsync(IServiceProvider services) =>
+        (await services.GetRequiredService<HealthCheckService>()
+            .CheckHealthAsync(check => check.Name == "warm-up" && check.Tags.Contains("ready"))).Status;
 }
