@@ -104,6 +104,12 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
         // The snapshot lives as long as its transaction.
         await using var transaction = await connection.BeginTransactionAsync(
             System.Data.IsolationLevel.RepeatableRead, cancellation);
+
+        // Retention must not drop a partition that the snapshot shows before pg_dump has locked it.
+        await ReadAsync<string>(
+            connection,
+            "lock table ingestion.events, feature_store.shop_events, console.spans in access share mode",
+            cancellation);
         var snapshot = await ReadAsync<string>(connection, "select pg_export_snapshot()", cancellation);
         var manifest = await DescribeAsync(connection, cancellation);
         RequireSpace(folder, manifest.TableBytes);

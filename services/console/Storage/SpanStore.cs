@@ -1,3 +1,4 @@
+using System.Globalization;
 using Ecom.Console.Traces;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
@@ -5,16 +6,17 @@ using Npgsql;
 namespace Ecom.Console.Storage;
 
 /// <summary>Writes and prunes telemetry: tables <c>console.spans</c> and <c>console.logs</c>.</summary>
+/// <remarks>The schema keeps its functions for days of spans because older replicas call them.</remarks>
 internal sealed class SpanStore(NpgsqlDataSource database)
 {
     // Separates the references of one span in the batch; the decoder strips control characters from ids.
     private const char Separator = '\u001f';
+    private const string DayFormat = "yyyyMMdd";
 
     /// <summary>Writes a batch; spans already there (an exporter's retry) are left as they are.</summary>
     /// <returns>How many spans were new.</returns>
     public async Task<int> AddAsync(IReadOnlyCollection<SpanRecord> spans, CancellationToken cancellation)
     {
-        const string EnsureDay = "select ensure_span_day(@Day)";
         const string Insert = """
             insert into spans (trace_id, span_id, parent_id, service, scope, name, kind, started_at, duration_us,
                                status, status_message, attributes, events, links, refs)
@@ -27,13 +29,13 @@ internal sealed class SpanStore(NpgsqlDataSource database)
             on conflict do nothing
             """;
 
-        await using var connection = await database.OpenConnectionAsync(cancellation);
         foreach (var day in spans.Select(span => DateOnly.FromDateTime(span.StartedAt.UtcDateTime)).Distinct().Order())
         {
-            await connection.ExecuteAsync(EnsureDay, new { Day = day }, cancellation);
+            var name = day.ToString(DayFormat, CultureInfo.InvariantCulture);
+            await Partitions.AddAsync(database, "spans", name, day, day.AddDays(1), cancellation);
         }
 
-        return await connection.ExecuteAsync(
+        return await database.ExecuteAsync(
             Insert,
             new
             {
@@ -88,11 +90,15 @@ internal sealed class SpanStore(NpgsqlDataSource database)
     /// <returns>Days of spans dropped.</returns>
     public async Task<int> PruneAsync(DateOnly oldestKept, CancellationToken cancellation)
     {
-        const string DropSpans = "select drop_span_days(@OldestKept)";
         const string DeleteLogs = "delete from logs where logged_at < @OldestKept::timestamp at time zone 'utc'";
 
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await connection.ExecuteAsync(DeleteLogs, new { OldestKept = oldestKept }, cancellation);
-        return await connection.ExecuteScalarAsync<int>(DropSpans, new { OldestKept = oldestKept }, cancellation);
+        await database.ExecuteAsync(DeleteLogs, new { OldestKept = oldestKept }, cancellation);
+        var dropped = await Partitions.DropAsync(
+            database,
+            "spans",
+            suffix => DateOnly.TryParseExact(
+                suffix, DayFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day < oldestKept,
+            cancellation);
+        return dropped.Count;
     }
 }

@@ -41,6 +41,11 @@ public static class Partitions
             """);
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
+        if (await connection.QuerySingleAsync<bool>(Exists, new { name }, cancellation))
+        {
+            return;
+        }
+
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await connection.ExecuteAsync(Lock, new { name }, cancellation);
         if (!await connection.QuerySingleAsync<bool>(Exists, new { name }, cancellation))

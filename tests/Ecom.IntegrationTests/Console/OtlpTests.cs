@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Dapper;
 using Ecom.Console.Otlp.Wire;
 using Ecom.Console.Storage;
 using Ecom.ServiceDefaults.Keys;
@@ -11,6 +12,7 @@ using Ecom.Testing;
 using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Npgsql;
 using OpenTelemetry;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Logs;
@@ -170,6 +172,20 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         using var gone = await ops.GetAsync($"/v1/traces/{oldId}");
         Assert.Equal(HttpStatusCode.NotFound, gone.StatusCode);
         await ReadTraceAsync(ops, youngId, spans: 1);
+    }
+
+    [Fact]
+    public async Task Spans_of_a_new_day_are_stored_during_a_backup()
+    {
+        using var client = console.Host.CreateClient(Scopes.Admin);
+        var yesterday = DateOnly.FromDateTime(DateTime.UtcNow).AddDays(-1);
+        await console.Host.Services.GetRequiredService<SpanStore>().PruneAsync(yesterday, default);
+        await using var backup = new NpgsqlConnection(console.Database.ConnectionString + ";Pooling=false");
+        await backup.OpenAsync();
+        await backup.ExecuteAsync("begin; lock table spans in access share mode");
+        var (export, id) = NewExport(DateTimeOffset.UtcNow.AddDays(-2));
+        await PostAsync(client, "/v1/traces", export.ToByteArray());
+        Assert.Equal(1, (await ReadTraceAsync(client, id, spans: 1)).GetProperty("spans").GetArrayLength());
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using Dapper;
 using Ecom.Cli.Backup;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
@@ -107,7 +108,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
 
         var manifest = await new SystemBackup(_lost, postgres, TimeProvider.System).RunAsync(
-            Backup, BackupSecrets.PathFor(Backup), Tell, default);
+            Backup, BackupSecrets.PathFor(Backup), _ => AssertPartitionsAreHeld(postgres), default);
         await selling.CancelAsync();
         await shop;
         Assert.True(_sold > manifest.Events, "Nothing was sold during the backup.");
@@ -115,6 +116,16 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
             Directory.GetFiles(Backup, "*", SearchOption.AllDirectories).Select(File.ReadAllText),
             text => text.Contains(_lost.Secret(ServiceEnvironment.PrivacyKey), StringComparison.Ordinal));
         return manifest;
+    }
+
+    // From the first report on, which comes before pg_dump starts.
+    private static void AssertPartitionsAreHeld(string postgres)
+    {
+        using var connection = new NpgsqlConnection($"{postgres};Pooling=false;Database={EcomSystem.Database}");
+        Assert.Empty(connection.Query<string>("""
+            select partrelid::regclass::text from pg_partitioned_table
+            where partstrat = 'r' and not exists (select from pg_locks where relation = partrelid)
+            """));
     }
 
     // The server that is lost has counted further than the one that comes after it.
