@@ -36,6 +36,7 @@ internal static class InstanceFiles
     public static void Restore(string folder, InstanceDirectory instance, DateTimeOffset? savedAt)
     {
         var retention = savedAt is null ? [] : GivenSettings.RetentionOf(instance);
+        var shop = savedAt is null ? [] : GivenSettings.ShopOf(instance);
         var keys = ApiKeyFile.HashedPath(instance);
         string[] kept = File.GetLastWriteTimeUtc(keys) > savedAt ? [Path.GetRelativePath(instance.Root, keys)] : [];
         foreach (var file in _folders.SelectMany(part => Below(instance.Root, part)).Except(kept))
@@ -46,6 +47,12 @@ internal static class InstanceFiles
         foreach (var file in _folders.SelectMany(part => Below(folder, part)).Except(kept))
         {
             Copy(folder, file, instance.Root);
+        }
+
+        // Older backups lack the file.
+        if (!File.Exists(Path.Combine(folder, GivenSettings.ShopFile)))
+        {
+            instance.Save(GivenSettings.ShopFile, shop);
         }
 
         instance.Save(GivenSettings.RetentionFile, retention

@@ -69,7 +69,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
 
         foreach (var kept in settings.Kept)
         {
-            report($"{kept} is kept from an earlier start");
+            report($"{kept} is kept from an earlier start, in {Path.Combine(instance.Root, "config")}");
         }
 
         LogRotation.Start(instance);

@@ -34,13 +34,14 @@ internal sealed partial class GivenSettings
     {
         _instance = instance;
         _before = instance.Load<SortedDictionary<string, string[]>>(File);
-        _kept = RetentionOf(instance).Concat(ShopOf(instance)).ToDictionary();
         var settings = new Lazy<KnownSettings>(known);
         _given = environment
             .Where(variable => variable.Key.StartsWith(Telemetry, StringComparison.Ordinal)
                 || ServiceEnvironment.IsAddress(variable.Key)
                 || (SectionOf(variable.Key) is { } section && settings.Value.Concerns(section)))
             .ToDictionary();
+        _kept = ShopOf(instance).Where(kept => !_given.Keys.Any(given => Replaces(given, kept.Key)))
+            .Concat(RetentionOf(instance)).ToDictionary();
         var unknown = _given.Keys
             .Where(name => SectionOf(name) is not null && !ServiceEnvironment.IsAddress(name))
             .Select(name => (Name: name, Correct: settings.Value.Correct(name)))
@@ -103,6 +104,12 @@ internal sealed partial class GivenSettings
         _before is null
             ? all.Where(name => service.Key.Equals(SectionOf(name), StringComparison.OrdinalIgnoreCase))
             : _before.GetValueOrDefault(service.Name, []);
+
+    // A list is replaced whole, and what is given for the shop replaces what one service had of its own.
+    private static bool Replaces(string given, string kept) =>
+        given.ToUpperInvariant().Split("__") is [var section, var field, ..]
+        && kept.ToUpperInvariant().Split("__") is [var keptSection, var keptField, ..]
+        && field == keptField && (section == keptSection || section == "SHOP");
 
     private static bool Concerns(string name, ServiceDefinition service) =>
         SectionOf(name) is not { } section

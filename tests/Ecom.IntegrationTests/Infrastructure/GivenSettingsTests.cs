@@ -69,6 +69,19 @@ public sealed class GivenSettingsTests : IAsyncLifetime
         Assert.Equal(["900"], SettingsOf(Given())[service].Values);
     }
 
+    [Theory]
+    [InlineData("Ingestion__Rates__1__Currency", "Ingestion__Rates__0__Currency", false)]
+    [InlineData(Currency, "Shop__BaseCurrency", false)]
+    [InlineData("Shop__BaseCurrency", "Fraud__BaseCurrency", true)]
+    [InlineData(Currency, "Shop__Name", true)]
+    public void Kept_rates_and_currencies_do_not_mix_with_new_ones(string kept, string given, bool stays)
+    {
+        var first = Given((kept, "EUR"));
+        first.Remember(SettingsOf(first));
+
+        Assert.Equal(stays, Given((given, "CHF")).For(_ingestion).ContainsKey(kept));
+    }
+
     [Fact]
     public void A_system_that_was_started_before_names_were_remembered_keeps_its_settings()
     {

@@ -44,11 +44,13 @@ public sealed class InstanceFilesTests : IDisposable
             GivenSettings.RetentionFile, """{ "Ingestion__KeepLogDays": "500", "Retention__InboxDays": "20" }""");
         InstanceFiles.Save(instance, backup);
         instance.WritePrivate(GivenSettings.RetentionFile, """{ "Ingestion__KeepLogDays": "0" }""");
+        instance.WritePrivate(GivenSettings.ShopFile, """{ "Shop__BaseCurrency": "EUR" }""");
 
         InstanceFiles.Restore(backup, instance, isSameShop ? DateTimeOffset.UtcNow : null);
 
         var retention = GivenSettings.RetentionOf(instance);
         Assert.Equal((logDays, "20"), (retention["Ingestion__KeepLogDays"], retention["Retention__InboxDays"]));
+        Assert.Equal(isSameShop, GivenSettings.ShopOf(instance).ContainsKey("Shop__BaseCurrency"));
     }
 
     [Fact]
