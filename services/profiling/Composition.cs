@@ -9,6 +9,7 @@ using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Privacy;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.ServiceDefaults.Webhooks;
@@ -27,6 +28,7 @@ internal static class Composition
         builder.AddServiceDefaults("profiling");
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddRedis(hasFallback: true);
+        builder.AddRefillCheck();
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.Services.AddHostedService<ModelSweep>();
         builder.AddServiceClient(NextProducts.Service);

@@ -8,6 +8,7 @@ using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Privacy;
 using Ecom.ServiceDefaults.Storage;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
@@ -28,6 +29,7 @@ internal static class Composition
         builder.AddServiceDefaults("recommendation");
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddRedis(hasFallback: true);
+        builder.AddRefillCheck();
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.Services.AddHostedService<ModelSweep>();
 

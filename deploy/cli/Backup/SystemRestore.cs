@@ -115,6 +115,8 @@ internal sealed class SystemRestore(InstanceDirectory instance)
                 await Task.Delay(_poll, cancellation);
             }
         }
+
+        await new Refills(client, _poll).WaitAsync(report, cancellation);
     }
 
     private static bool IsWhole(JsonNode? generations) => generations.Rows().Any(generation =>

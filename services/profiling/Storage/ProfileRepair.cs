@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -8,7 +9,12 @@ namespace Ecom.Profiling.Storage;
 /// since, or all of them if no position came back.
 /// </summary>
 internal sealed partial class ProfileRepair(
-    NpgsqlDataSource database, RedisEpoch epochs, Erasure erasure, TimeProvider clock, ILogger<ProfileRepair> logger)
+    NpgsqlDataSource database,
+    RedisEpoch epochs,
+    Erasure erasure,
+    RefillCheck refill,
+    TimeProvider clock,
+    ILogger<ProfileRepair> logger)
 {
     private const string Key = "profiling:position";
     private static readonly TimeSpan _interval = TimeSpan.FromSeconds(10);
@@ -64,6 +70,7 @@ internal sealed partial class ProfileRepair(
         var marked = await database.ExecuteAsync(sql, new { epoch, position }, cancellation, timeoutSeconds: 0);
         if (marked > 0)
         {
+            refill.Report(0, marked);
             LogMarked(marked);
         }
     }

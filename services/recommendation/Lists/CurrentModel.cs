@@ -3,6 +3,7 @@ using Ecom.Algorithms.Recommendation;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.ServiceDefaults.Storage;
+using RefillCheck = Ecom.ServiceDefaults.Online.RefillCheck;
 
 namespace Ecom.Recommendation.Lists;
 
@@ -12,6 +13,7 @@ internal sealed partial class CurrentModel(
     RedisEpoch epochs,
     ArtefactCache artefacts,
     Catalogue catalogue,
+    RefillCheck refill,
     ILogger<CurrentModel> logger)
     : Follower("the model", TimeSpan.FromSeconds(1), logger)
 {
@@ -30,6 +32,15 @@ internal sealed partial class CurrentModel(
         if (await epochs.TryReadAsync() is { } epoch)
         {
             _isLost = generation is not null && generation.Epoch != CompactList.InEpoch(epoch);
+        }
+
+        if (_isLost && generation is not null)
+        {
+            refill.Report((await generations.ReadWantedAsync(cancellation))?.Customers ?? 0, generation.Customers);
+        }
+        else
+        {
+            refill.End();
         }
 
         if (generation is null || generation.Number == _served?.Generation.Number)

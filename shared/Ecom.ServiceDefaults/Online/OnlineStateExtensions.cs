@@ -28,4 +28,8 @@ public static class OnlineStateExtensions
         builder.Services.AddHosted<Positions>();
         return builder;
     }
+
+    /// <summary>Adds a <see cref="RefillCheck"/>, for a service that repairs its state in Redis by itself.</summary>
+    public static void AddRefillCheck(this WebApplicationBuilder builder) => builder.Services
+        .AddSingleton<RefillCheck>().AddHealthChecks().AddCheck<RefillCheck>("rebuild", tags: ["ready"]);
 }

@@ -12,26 +12,34 @@ internal sealed class RebuildCheck(Generations generations) : IHealthCheck
 
     internal static HealthCheckResult ResultOf(Generation building)
     {
-        var data = new Dictionary<string, object> { ["generation"] = building.Number, ["done"] = building.Done };
-        if (building.Expected is { } expected)
+        var (progress, data) = Describe(building.Done, building.Expected, "records", building.SecondsLeft);
+        data["generation"] = building.Number;
+        return HealthCheckResult.Degraded(Text($"Building generation {building.Number}: {progress}."), data: data);
+    }
+
+    /// <summary>Progress for people, such as "5 of 9 records, about 4 s left", and for programs.</summary>
+    internal static (string Text, Dictionary<string, object> Data) Describe(
+        long done, long? expected, string unit, double? secondsLeft)
+    {
+        var data = new Dictionary<string, object> { ["done"] = done };
+        if (expected is not null)
         {
             data["expected"] = expected;
         }
 
-        if (building.SecondsLeft is { } left)
+        if (secondsLeft is not null)
         {
-            data["secondsLeft"] = left;
+            data["secondsLeft"] = secondsLeft;
         }
 
-        var total = building.Expected >= building.Done ? Text($" of {building.Expected:N0}") : "";
-        var time = building.SecondsLeft switch
+        var total = expected >= done ? Text($" of {expected:N0}") : "";
+        var time = secondsLeft switch
         {
             null => "time left unknown",
-            < 120 => Text($"about {building.SecondsLeft:0} s left"),
-            _ => Text($"about {building.SecondsLeft / 60:0} min left"),
+            < 120 => Text($"about {secondsLeft:0} s left"),
+            _ => Text($"about {secondsLeft / 60:0} min left"),
         };
-        return HealthCheckResult.Degraded(
-            Text($"Building generation {building.Number}: {building.Done:N0}{total} records, {time}."), data: data);
+        return (Text($"{done:N0}{total} {unit}, {time}"), data);
     }
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

@@ -10,25 +10,30 @@ internal sealed class RebuildEstimate
     private const double LongestSeconds = 20;
 
     private readonly Lock _lock = new();
-    private readonly List<Generation> _readings = [];
+    private readonly List<(DateTimeOffset Began, double Age, long Done)> _readings = [];
 
     /// <summary>Notes a reading of a generation, and returns it with its time left.</summary>
-    public Generation Add(Generation now)
+    public Generation Add(Generation now) => now.State == "building"
+        ? now with { SecondsLeft = Add(now.ChangedAt, now.AgeSeconds, now.Done, now.Expected) }
+        : now;
+
+    /// <summary>Notes how far a rebuild is, <paramref name="age"/> seconds after it began.</summary>
+    /// <returns>The seconds left; null if they are unknown.</returns>
+    public double? Add(DateTimeOffset began, double age, long done, long? expected)
     {
-        if (now is not { State: "building", Done: > 0 })
+        if (done == 0)
         {
-            return now;
+            return null;
         }
 
         lock (_lock)
         {
-            _readings.RemoveAll(
-                old => old.ChangedAt != now.ChangedAt || old.AgeSeconds < now.AgeSeconds - LongestSeconds);
-            _readings.Add(now);
-            var (seconds, done) = (now.AgeSeconds - _readings[0].AgeSeconds, now.Done - _readings[0].Done);
-            return seconds >= ShortestSeconds && done > 0 && now.Expected >= now.Done
-                ? now with { SecondsLeft = Math.Ceiling(seconds * (now.Expected.Value - now.Done) / done) }
-                : now;
+            _readings.RemoveAll(old => old.Began != began || old.Age < age - LongestSeconds);
+            _readings.Add((began, age, done));
+            var (seconds, gained) = (age - _readings[0].Age, done - _readings[0].Done);
+            return seconds >= ShortestSeconds && gained > 0 && expected >= done
+                ? Math.Ceiling(seconds * (expected.Value - done) / gained)
+                : null;
         }
     }
 }

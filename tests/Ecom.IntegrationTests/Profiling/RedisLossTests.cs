@@ -1,7 +1,10 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Dapper;
+using Ecom.Cli.Services;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Npgsql;
 using StackExchange.Redis;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
@@ -37,6 +40,32 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         {
             await Eventually.BeTrueAsync(() => redis.GetDatabase().KeyExistsAsync($"profiling:profile:{{{customer}}}"));
         }
+    }
+
+    [Fact]
+    public async Task Health_shows_a_refill_until_the_profiles_are_back()
+    {
+        await PublishAsync(Order("o1", "ann", Now));
+        await PublishAsync(Order("o2", "bob", Now));
+        await SettleAsync();
+        await using var redis = await ConnectionMultiplexer.ConnectAsync(_own.Configuration + ",allowAdmin=true");
+        await using var database = new NpgsqlConnection(Database);
+        await database.OpenAsync();
+        await using var holding = await database.BeginTransactionAsync();
+        await database.ExecuteAsync("lock table profiles in exclusive mode");
+        using var client = Service.CreateClient("read");
+
+        await redis.GetServers()[0].FlushAllDatabasesAsync();
+
+        Assert.Equal(
+            "Refilling Redis: 0 of 2 customers, time left unknown.",
+            await Eventually.ReadAsync(ReadProgressAsync, progress => progress is not null));
+        await holding.CommitAsync();
+        await Eventually.ReadAsync(ReadProgressAsync, progress => progress is null, seconds: 30);
+        Assert.True(await redis.GetDatabase().KeyExistsAsync("profiling:profile:{bob}"));
+
+        async Task<string?> ReadProgressAsync() =>
+            HealthNotes.Parse(await client.GetStringAsync("/health/ready?brief=true")).Rebuild;
     }
 
     [Fact]

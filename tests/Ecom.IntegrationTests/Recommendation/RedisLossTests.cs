@@ -1,4 +1,5 @@
 using Dapper;
+using Ecom.Cli.Services;
 using Ecom.Contracts.Customers;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Storage;
@@ -66,6 +67,28 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
 
         Assert.Equal(2, await LoseAndRecoverAsync());
         Assert.Equal(["c", "d"], (await _host.AskAsync("customerId=ann")).Products);
+    }
+
+    [Fact]
+    public async Task Health_shows_a_refill_until_the_lists_are_back_whichever_replica_makes_them()
+    {
+        var paused = await PausedJob.BeginAsync(_host.Service, "refresh");
+        using var client = _host.Service.CreateClient("read");
+        await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration + ",allowAdmin=true");
+        await Get<GenerationStore>().RequestRefreshAsync(default);
+        await Get<GenerationStore>().SaveProgressAsync(2, "c:ann", customers: 1, products: 0, default);
+
+        await redis.GetServers()[0].FlushAllDatabasesAsync();
+
+        Assert.Equal(
+            "Refilling Redis: 1 of 2 customers, time left unknown.",
+            await Eventually.ReadAsync(ReadProgressAsync, progress => progress is not null));
+        await paused.EndAsync();
+        await Eventually.ReadAsync(ReadProgressAsync, progress => progress is null, seconds: 30);
+        Assert.True(await Redis.KeyExistsAsync("recommendation:list:2:{c:ann}"));
+
+        async Task<string?> ReadProgressAsync() =>
+            HealthNotes.Parse(await client.GetStringAsync("/health/ready?brief=true")).Rebuild;
     }
 
     [Fact]

@@ -48,7 +48,7 @@ internal sealed class ScriptedSystem : IAsyncDisposable
     public ConcurrentQueue<int> Refusals { get; init; } = [];
 
     /// <summary>What every service's health shows.</summary>
-    public object[] Checks { get; init; } = [];
+    public object[] Checks { get; set; } = [];
 
     public bool HasChampion { get; set; }
 

@@ -1,0 +1,39 @@
+using Ecom.Cli.Demo;
+using Ecom.Cli.Services;
+
+namespace Ecom.Cli.Backup;
+
+/// <summary>Waits until recommendation's lists and profiling's profiles are in Redis again.</summary>
+internal sealed class Refills(SystemClient client, TimeSpan poll)
+{
+    // Without its model, recommendation never finishes. Both services answer meanwhile.
+    private const int MostPollsWithoutProgress = 150;
+
+    public async Task WaitAsync(Action<string> report, CancellationToken cancellation)
+    {
+        foreach (var service in Rebuild.Services.Except(Rebuild.Comparable))
+        {
+            var (last, unchanged) = ("", 0);
+            while (await ReadAsync(service, cancellation) is { } progress)
+            {
+                if (progress != last)
+                {
+                    report($"{service}: {progress}");
+                    (last, unchanged) = (progress, 0);
+                }
+                else if (++unchanged == MostPollsWithoutProgress)
+                {
+                    report($"{service} shows no progress; not waiting any longer. See ./ecom logs {service}");
+                    break;
+                }
+
+                await Task.Delay(poll, cancellation);
+            }
+        }
+    }
+
+    private async Task<string?> ReadAsync(string service, CancellationToken cancellation) =>
+        await client.TryReadHealthAsync(service, cancellation) is { } health
+            ? HealthNotes.Of(health).Rebuild
+            : "does not answer";
+}
