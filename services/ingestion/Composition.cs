@@ -42,6 +42,7 @@ internal static class Composition
         var services = builder.Services;
         services.AddReaders();
         services.AddHostedService<LogContinuation>();
+        services.AddHosted<CurrencyCheck>().AddHealthChecks().AddCheck<CurrencyCheck>("currency", tags: ["ready"]);
         services.AddSingleton<EventPartitions>();
         services.AddSingleton<Counters>();
         services.AddSingleton<RejectionStore>();

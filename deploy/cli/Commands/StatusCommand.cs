@@ -31,7 +31,7 @@ internal static class StatusCommand
         {
             AnsiConsole.Write(Table(processes));
             foreach (var note in processes.SelectMany(
-                process => new[] { process.Rebuild, process.Failing }.OfType<string>(),
+                process => new[] { process.Rebuild, process.Failing, process.Warning }.OfType<string>(),
                 (process, text) => $"{process.Name}: {text}"))
             {
                 AnsiConsole.MarkupLineInterpolated($"[yellow]{note}[/]");

@@ -50,6 +50,11 @@ internal static class UpCommand
                 + "./ecom shop --currency EUR --time-zone Europe/Berlin");
         }
 
+        foreach (var warning in (await system.StatusAsync(cancellation)).Select(one => one.Warning).OfType<string>())
+        {
+            AnsiConsole.MarkupLineInterpolated($"[yellow]{warning}[/]");
+        }
+
         AnsiConsole.MarkupLine("Everything is ready. [grey]./ecom status · ./ecom logs · ./ecom down[/]");
         return 0;
     }

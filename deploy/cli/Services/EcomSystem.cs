@@ -196,6 +196,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
             {
                 Rebuild = notes.Rebuild,
                 Failing = notes.Jobs,
+                Warning = notes.Warning,
             };
         }));
         var given = ServerChoice.Given(instance);

@@ -56,8 +56,9 @@ public sealed class IngestionFixture : IAsyncLifetime
     }
 
     /// <summary>Starts the service on a database that is given.</summary>
-    public Task<ServiceHost> StartOnAsync(TestDatabase database, TimeProvider? clock = null) =>
-        StartAsync(database, null, null, clock);
+    public Task<ServiceHost> StartOnAsync(
+        TestDatabase database, TimeProvider? clock = null, params (string Key, string Value)[] more) =>
+        StartAsync(database, null, more, clock);
 
     /// <summary>A database for the service on the shared server.</summary>
     public Task<TestDatabase> CreateDatabaseAsync() => _backends.CreateDatabaseAsync("ingestion");

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Cli.Services;
 using Ecom.Testing;
 using Xunit;
 
@@ -45,6 +46,30 @@ public sealed class ShopTests(IngestionFixture ingestion) : IClassFixture<Ingest
         Assert.Equal(409, refused.Status);
         Assert.Contains("amounts in EUR", refused.Body.GetProperty("detail").GetString());
         await StateAsync(service, Tea.Replace("Berlin", "Vienna", StringComparison.Ordinal) + "}");
+    }
+
+    [Fact]
+    public async Task A_start_with_another_currency_than_that_of_the_log_warns_until_it_is_set_back()
+    {
+        var database = await ingestion.CreateDatabaseAsync();
+
+        Assert.Null(await SellInAsync("EUR"));
+        Assert.StartsWith("The base currency is GBP, but earlier amounts are in EUR", await SellInAsync("GBP"));
+        Assert.Null(await SellInAsync("EUR"));
+
+        async Task<string?> SellInAsync(string currency)
+        {
+            await using var service = await ingestion.StartOnAsync(database, null, ("Shop:BaseCurrency", currency));
+            var sent = await IngestionFixture.SendAsync(service, "/v1/batch", IngestionFixture.Batch(
+                """{"type":"track","event":"Rate Looked Up","userId":"ann","properties":{"baseCurrency":"CHF"}}""",
+                $$"""
+                {"type":"track","event":"Order Completed","userId":"ann",
+                 "properties":{"order_id":"{{Guid.NewGuid()}}","products":[{"product_id":"p","price":10}]} }
+                """));
+            Assert.Equal(("accepted", "accepted"), (sent.StatusOf(0), sent.StatusOf(1)));
+            using var client = service.CreateClient("read");
+            return HealthNotes.Parse(await client.GetStringAsync("/health/ready?brief=true")).Warning;
+        }
     }
 
     [Fact]
