@@ -6,8 +6,8 @@ using Npgsql;
 namespace Ecom.Ingestion.Storage;
 
 /// <summary>
-/// Warns when the service was started with another base currency than its log began with, for example because a
-/// variable is missing. It still starts: events that are refused for that can be replayed, those never received cannot.
+/// Warns when the base currency differs from that of most amounts just before the start, for example because a variable
+/// is missing. The service still starts: rejected events can be replayed, but those never received are lost.
 /// </summary>
 internal sealed class CurrencyCheck(NpgsqlDataSource database, Shop shop) : IHostedService, IHealthCheck
 {
@@ -17,11 +17,12 @@ internal sealed class CurrencyCheck(NpgsqlDataSource database, Shop shop) : IHos
     {
         // The inner limit keeps a log without amounts from being read whole.
         const string Sql = """
-            select currency
-            from (select kind, body from events order by transaction_id, position limit 100000) oldest,
-                substring(body from '"baseCurrency":"([A-Z]{3})"') as currency
-            where kind in ('OrderPlaced', 'PaymentAttempted', 'ProductChanged') and currency is not null
-            limit 1
+            select mode() within group (order by substring(body from '"baseCurrency":"([A-Z]{3})"'))
+            from (
+                select body
+                from (select kind, body from events order by transaction_id desc, position desc limit 100000) newest
+                where kind in ('OrderPlaced', 'PaymentAttempted', 'ProductChanged')
+                limit 1000) amounts
             """;
 
         _stored = await database.ExecuteScalarAsync<string?>(Sql, null, cancellationToken);
@@ -35,5 +36,5 @@ internal sealed class CurrencyCheck(NpgsqlDataSource database, Shop shop) : IHos
             ? HealthCheckResult.Healthy()
             : HealthCheckResult.Degraded(
                 $"The base currency is {shop.BaseCurrency}, but earlier amounts are in {_stored}, so totals mix both. "
-                + $"To go back, start all services with Shop__BaseCurrency={_stored}."));
+                + $"If that is a mistake, start with Shop__BaseCurrency={_stored} (in Compose: SHOP_BASE_CURRENCY)."));
 }

@@ -49,10 +49,11 @@ public sealed class ShopTests(IngestionFixture ingestion) : IClassFixture<Ingest
     }
 
     [Fact]
-    public async Task A_start_with_another_currency_than_that_of_the_log_warns_until_it_is_set_back()
+    public async Task A_start_with_a_different_currency_warns_until_it_is_set_back()
     {
         var database = await ingestion.CreateDatabaseAsync();
 
+        Assert.Null(await SellInAsync("EUR"));
         Assert.Null(await SellInAsync("EUR"));
         Assert.StartsWith("The base currency is GBP, but earlier amounts are in EUR", await SellInAsync("GBP"));
         Assert.Null(await SellInAsync("EUR"));
