@@ -28,7 +28,7 @@ internal static class Composition
         builder.AddServiceDefaults("profiling");
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddRedis(hasFallback: true);
-        builder.AddRefillCheck();
+        builder.AddRefillCheck("profiles");
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.Services.AddHostedService<ModelSweep>();
         builder.AddServiceClient(NextProducts.Service);
@@ -49,6 +49,7 @@ internal static class Composition
         AddStores(builder);
         AddModels(builder);
         builder.AddMessaging(typeof(Composition).Assembly);
+        builder.Services.AddHostedService<RefillWatch>();
         builder.Services.AddHostedService<ProfileJob>();
         builder.Services.AddHostedService<RuleJob>();
     }

@@ -29,7 +29,7 @@ internal static class Composition
         builder.AddServiceDefaults("recommendation");
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddRedis(hasFallback: true);
-        builder.AddRefillCheck();
+        builder.AddRefillCheck("visitors");
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.Services.AddHostedService<ModelSweep>();
 

@@ -2,7 +2,6 @@ using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Segments;
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Online;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Jobs;
@@ -17,7 +16,6 @@ internal sealed class ProfileJob(
     ProfileStore profiles,
     ProfileCache cache,
     ProfileRepair repair,
-    RefillCheck refill,
     SegmentStore store,
     CurrentSegments segments,
     AudienceClock audiences,
@@ -80,7 +78,7 @@ internal sealed class ProfileJob(
         await KeepInterestsAsync(isImportThrough == true, cancellation);
         var added = await audiences.ReadNewAsync(cancellation);
         await RefreshAsync(served, isImportThrough == true, cancellation);
-        refill.End();
+        await repair.EndAsync(cancellation);
         if (added is not null)
         {
             await audiences.FillAsync(added, cancellation);
@@ -114,7 +112,7 @@ internal sealed class ProfileJob(
 
             done = await RefreshAsync(
                 after, imports ? DueMarks.AllButVisits : DueMarks.AllButVisitsAndImports, served, cancellation);
-            refill.Advance(done.Count);
+            await repair.AdvanceAsync(done.Count, cancellation);
             after = done.Count > 0 ? done[^1] : after;
         }
         while (done.Count == BatchSize);

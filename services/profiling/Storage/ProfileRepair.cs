@@ -1,4 +1,3 @@
-using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -9,12 +8,7 @@ namespace Ecom.Profiling.Storage;
 /// since, or all of them if no position came back.
 /// </summary>
 internal sealed partial class ProfileRepair(
-    NpgsqlDataSource database,
-    RedisEpoch epochs,
-    Erasure erasure,
-    RefillCheck refill,
-    TimeProvider clock,
-    ILogger<ProfileRepair> logger)
+    NpgsqlDataSource database, RedisEpoch epochs, Erasure erasure, TimeProvider clock, ILogger<ProfileRepair> logger)
 {
     private const string Key = "profiling:position";
     private static readonly TimeSpan _interval = TimeSpan.FromSeconds(10);
@@ -22,6 +16,7 @@ internal sealed partial class ProfileRepair(
 
     private string? _epoch;
     private long _notedAt;
+    private bool _isRefilling;
 
     /// <summary>Only for the job that writes profiles, while none of its writes is under way.</summary>
     public async Task FollowAsync(CancellationToken cancellation)
@@ -32,8 +27,8 @@ internal sealed partial class ProfileRepair(
             return;
         }
 
-        var whole = await database.ExecuteScalarAsync<string?>(
-            "select redis_epoch from audience_clock", null, cancellation);
+        (var whole, _isRefilling) = await database.QuerySingleAsync<(string?, bool)>(
+            "select redis_epoch, refill_expected is not null from audience_clock", null, cancellation);
         if (whole != epoch)
         {
             // Before the new epoch is stored, so that a failure here is tried again.
@@ -44,6 +39,22 @@ internal sealed partial class ProfileRepair(
         var position = await database.ExecuteScalarAsync<long>("select nextval('positions')", null, cancellation);
         await epochs.TryNoteAsync(Key, position, _lifetime, epoch);
         (_epoch, _notedAt) = (epoch, clock.GetTimestamp());
+    }
+
+    /// <summary>Counts profiles as written, if any are missing.</summary>
+    public Task AdvanceAsync(int count, CancellationToken cancellation) => _isRefilling
+        ? database.ExecuteAsync(
+            "update audience_clock set refill_done = refill_done + @count", new { count }, cancellation)
+        : Task.CompletedTask;
+
+    /// <summary>Notes that no profile is missing, after a pass over all marked customers.</summary>
+    public async Task EndAsync(CancellationToken cancellation)
+    {
+        if (_isRefilling)
+        {
+            await database.ExecuteAsync("update audience_clock set refill_expected = null", null, cancellation);
+            _isRefilling = false;
+        }
     }
 
     // One that is ahead of the database is of no use: the database was restored.
@@ -62,19 +73,25 @@ internal sealed partial class ProfileRepair(
             union select customer_id from predictions where redis_position >= @position - 1
             """;
         var sql = $"""
-            with noted as (update audience_clock set redis_epoch = @epoch)
-            insert into changed_customers (customer_id, live, visit)
-            select customer_id, false, false from {(position is null ? "customers" : $"({Since}) lost")}
+            with marked as (
+                insert into changed_customers (customer_id, live, visit)
+                select customer_id, false, false from {(position is null ? "customers" : $"({Since}) lost")}
+                returning 1
+            )
+            update audience_clock
+            set redis_epoch = @epoch, refill_done = 0,
+                refill_expected = nullif(greatest(refill_expected - refill_done, (select count(*) from marked)), 0)
             """;
 
-        var marked = await database.ExecuteAsync(sql, new { epoch, position }, cancellation, timeoutSeconds: 0);
-        if (marked > 0)
+        await database.ExecuteAsync(sql, new { epoch, position }, cancellation, timeoutSeconds: 0);
+        if (await database.ExecuteScalarAsync<long?>(
+            "select refill_expected from audience_clock", null, cancellation) is { } missing)
         {
-            refill.Report(0, marked);
-            LogMarked(marked);
+            _isRefilling = true;
+            LogMarked(missing);
         }
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Redis restarted or lost data: making {Count} profiles again")]
-    private partial void LogMarked(int count);
+    private partial void LogMarked(long count);
 }

@@ -94,14 +94,14 @@ internal sealed partial class RefreshJob(
             return;
         }
 
-        if (await WritePersonalListsAsync(wanted, model, isUrgent, cancellation) is not { } customers)
+        if (await WritePersonalListsAsync(wanted, model, isUrgent, cancellation) is not { } written)
         {
             return;
         }
 
         await WriteSimilarListsAsync(wanted.Number, model, cancellation);
         if (!await generations.SaveProgressAsync(
-                wanted.Number, string.Empty, customers, model.ProductIds.Count, cancellation)
+                written with { CustomerCursor = string.Empty, Products = model.ProductIds.Count }, cancellation)
             || await ReadEpochAsync() != wanted.Epoch
             || !await generations.SwitchAsync(wanted.Number, clock.GetUtcNow(), cancellation))
         {
@@ -110,23 +110,22 @@ internal sealed partial class RefreshJob(
 
         var elapsed = Stopwatch.GetElapsedTime(started);
         Telemetry.RefreshDuration.Record(elapsed.TotalSeconds);
-        LogRefreshed(wanted.Number, wanted.ModelVersion, customers, model.ProductIds.Count, elapsed);
+        LogRefreshed(wanted.Number, wanted.ModelVersion, written.Customers, model.ProductIds.Count, elapsed);
     }
 
     private async Task<string?> ReadEpochAsync() =>
         await epochs.TryReadAsync() is { } epoch ? CompactList.InEpoch(epoch) : null;
 
     // Null when another version is wanted by now, or Redis has lost something.
-    private async Task<int?> WritePersonalListsAsync(
+    private async Task<Generation?> WritePersonalListsAsync(
         Generation wanted, ModelWithIds model, bool isUrgent, CancellationToken cancellation)
     {
-        var cursor = wanted.CustomerCursor;
-        var written = wanted.Customers;
+        var written = wanted;
         var size = ListPace.Fewest;
         while (await ReadEpochAsync() == wanted.Epoch)
         {
             var seenSince = clock.GetUtcNow() - options.Value.SessionLifetime;
-            var read = await visitors.ReadAfterAsync(cursor, seenSince, size, cancellation);
+            var read = await visitors.ReadAfterAsync(written.CustomerCursor, seenSince, size, cancellation);
             if (read.Visitors.Count == 0)
             {
                 return written;
@@ -145,9 +144,13 @@ internal sealed partial class RefreshJob(
             // Also restores what Redis lost.
             await lists.WriteStatesAsync(read.Visitors.Select(history => Reactions.StateOf(history, read.Ticket)));
             await erasure.EraseAgainAsync(read, cancellation);
-            cursor = read.Visitors[^1].Visitor;
-            written += read.Visitors.Count(history => Visitor.IsCustomer(history.Visitor));
-            if (!await generations.SaveProgressAsync(wanted.Number, cursor, written, 0, cancellation))
+            written = written with
+            {
+                CustomerCursor = read.Visitors[^1].Visitor,
+                Customers = written.Customers + read.Visitors.Count(history => Visitor.IsCustomer(history.Visitor)),
+                Visitors = (written.Visitors ?? 0) + made.Length,
+            };
+            if (!await generations.SaveProgressAsync(written, cancellation))
             {
                 return null;
             }

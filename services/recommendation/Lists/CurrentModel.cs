@@ -36,7 +36,7 @@ internal sealed partial class CurrentModel(
 
         if (_isLost && generation is not null)
         {
-            refill.Report((await generations.ReadWantedAsync(cancellation))?.Customers ?? 0, generation.Customers);
+            refill.Report((await generations.ReadWantedAsync(cancellation))?.Visitors ?? 0, generation.Visitors);
         }
         else
         {

@@ -13,7 +13,7 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
     private const string Columns = """
         select generation as number, model_version, trainer, artefact_path, artefact_sha256, state, customer_cursor,
                customers, products, created_at, switched_at, error, epoch,
-               event_weights
+               event_weights, visitors
         from generations
         """;
 
@@ -78,12 +78,12 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
     public async Task<Generation> StartAsync(Generation wanted, string epoch, CancellationToken cancellation)
     {
         const string Sql = """
-            update generations set epoch = @epoch, customer_cursor = '', customers = 0, products = 0
+            update generations set epoch = @epoch, customer_cursor = '', customers = 0, products = 0, visitors = null
             where generation = @Number and state in ('pending', 'running')
             """;
 
         await database.ExecuteAsync(Sql, new { wanted.Number, epoch }, cancellation);
-        return wanted with { Epoch = epoch, CustomerCursor = string.Empty, Customers = 0, Products = 0 };
+        return wanted with { Epoch = epoch, CustomerCursor = "", Customers = 0, Products = 0, Visitors = null };
     }
 
     /// <summary>Notes that a generation lacks nothing in a new epoch of Redis.</summary>
@@ -94,16 +94,16 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
 
     /// <summary>Saves how far the lists of customers are, so that another replica can continue from there.</summary>
     /// <returns>False when the generation is no longer wanted: stop.</returns>
-    public async Task<bool> SaveProgressAsync(
-        long generation, string cursor, int customers, int products, CancellationToken cancellation)
+    public async Task<bool> SaveProgressAsync(Generation made, CancellationToken cancellation)
     {
         const string Sql = """
             update generations
-            set state = 'running', customer_cursor = @cursor, customers = @customers, products = @products
-            where generation = @generation and state in ('pending', 'running')
+            set state = 'running', customer_cursor = @CustomerCursor, customers = @Customers, products = @Products,
+                visitors = @Visitors
+            where generation = @Number and state in ('pending', 'running')
             """;
 
-        return await database.ExecuteAsync(Sql, new { generation, cursor, customers, products }, cancellation) == 1;
+        return await database.ExecuteAsync(Sql, made, cancellation) == 1;
     }
 
     public async Task FailAsync(long generation, string error, CancellationToken cancellation)
@@ -243,6 +243,10 @@ internal sealed record Generation
     public required string CustomerCursor { get; init; }
 
     public required int Customers { get; init; }
+
+    /// <summary>Customers and browsers whose lists are written; null if none were counted.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public int? Visitors { get; init; }
 
     public required int Products { get; init; }
 

@@ -30,6 +30,7 @@ public static class OnlineStateExtensions
     }
 
     /// <summary>Adds a <see cref="RefillCheck"/>, for a service that repairs its state in Redis by itself.</summary>
-    public static void AddRefillCheck(this WebApplicationBuilder builder) => builder.Services
-        .AddSingleton<RefillCheck>().AddHealthChecks().AddCheck<RefillCheck>("rebuild", tags: ["ready"]);
+    public static void AddRefillCheck(this WebApplicationBuilder builder, string unit) => builder.Services
+        .AddSingleton(services => new RefillCheck(unit, services.GetRequiredService<TimeProvider>()))
+        .AddHealthChecks().AddCheck<RefillCheck>("rebuild", tags: ["ready"]);
 }

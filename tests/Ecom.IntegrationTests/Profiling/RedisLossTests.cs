@@ -43,29 +43,37 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     }
 
     [Fact]
-    public async Task Health_shows_a_refill_until_the_profiles_are_back()
+    public async Task Health_shows_a_refill_until_the_profiles_are_back_also_after_a_restart()
     {
         await PublishAsync(Order("o1", "ann", Now));
         await PublishAsync(Order("o2", "bob", Now));
         await SettleAsync();
+        var paused = await PausedJob.BeginAsync(Service, "profiles");
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_own.Configuration + ",allowAdmin=true");
         await using var database = new NpgsqlConnection(Database);
         await database.OpenAsync();
         await using var holding = await database.BeginTransactionAsync();
         await database.ExecuteAsync("lock table profiles in exclusive mode");
-        using var client = Service.CreateClient("read");
 
         await redis.GetServers()[0].FlushAllDatabasesAsync();
 
-        Assert.Equal(
-            "Refilling Redis: 0 of 2 customers, time left unknown.",
-            await Eventually.ReadAsync(ReadProgressAsync, progress => progress is not null));
+        await ShowsAsync("Refilling Redis: 0 profiles, time left unknown.");
+        await paused.EndAsync();
+        await ShowsAsync("Refilling Redis: 0 of 2 profiles, time left unknown.");
+        await RestartServiceAsync(() => { });
+        await ShowsAsync("Refilling Redis: 0 of 2 profiles, time left unknown.");
         await holding.CommitAsync();
-        await Eventually.ReadAsync(ReadProgressAsync, progress => progress is null, seconds: 30);
+        await ShowsAsync(null);
         Assert.True(await redis.GetDatabase().KeyExistsAsync("profiling:profile:{bob}"));
+        Assert.Equal(2, await database.ExecuteScalarAsync<long>("select refill_done from audience_clock"));
 
-        async Task<string?> ReadProgressAsync() =>
-            HealthNotes.Parse(await client.GetStringAsync("/health/ready?brief=true")).Rebuild;
+        async Task ShowsAsync(string? progress)
+        {
+            using var client = Service.CreateClient("read");
+            await Eventually.ReadAsync(
+                () => client.GetStringAsync("/health/ready?brief=true"),
+                health => HealthNotes.Parse(health).Rebuild == progress);
+        }
     }
 
     [Fact]

@@ -72,20 +72,23 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     [Fact]
     public async Task Health_shows_a_refill_until_the_lists_are_back_whichever_replica_makes_them()
     {
+        await _host.PublishAsync(Order(null, "browser", _now, ("a", 1)));
+        await _host.ConsumedAsync();
         var paused = await PausedJob.BeginAsync(_host.Service, "refresh");
         using var client = _host.Service.CreateClient("read");
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_redis.Configuration + ",allowAdmin=true");
         await Get<GenerationStore>().RequestRefreshAsync(default);
-        await Get<GenerationStore>().SaveProgressAsync(2, "c:ann", customers: 1, products: 0, default);
+        await ExecuteAsync("update generations set visitors = 1 where generation = 2");
 
         await redis.GetServers()[0].FlushAllDatabasesAsync();
 
         Assert.Equal(
-            "Refilling Redis: 1 of 2 customers, time left unknown.",
+            "Refilling Redis: 1 of 2 visitors, time left unknown.",
             await Eventually.ReadAsync(ReadProgressAsync, progress => progress is not null));
         await paused.EndAsync();
-        await Eventually.ReadAsync(ReadProgressAsync, progress => progress is null, seconds: 30);
+        await Eventually.ReadAsync(ReadProgressAsync, progress => progress is null);
         Assert.True(await Redis.KeyExistsAsync("recommendation:list:2:{c:ann}"));
+        Assert.True(await Get<GenerationStore>().ReadCurrentAsync(default) is { Customers: 2, Visitors: 3 });
 
         async Task<string?> ReadProgressAsync() =>
             HealthNotes.Parse(await client.GetStringAsync("/health/ready?brief=true")).Rebuild;
