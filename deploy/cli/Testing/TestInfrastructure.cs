@@ -14,7 +14,9 @@ internal static class TestInfrastructure
     /// </summary>
     public static async Task<InfrastructureAddresses> StartAsync(Action<string> report, CancellationToken cancellation)
     {
+        // Plan tests with a million rows take more than 24 GB.
         if (Environment.GetEnvironmentVariable(ServerAccount.DataVariable) is null
+            && Environment.GetEnvironmentVariable("ECOM_TEST_PLAN_ROWS") is null
             && Directory.Exists(Memory) && new DriveInfo(Memory).AvailableFreeSpace >= LeastRoom)
         {
             Environment.SetEnvironmentVariable(ServerAccount.DataVariable, Memory);

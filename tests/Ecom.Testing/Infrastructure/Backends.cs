@@ -215,6 +215,7 @@ public sealed class Backends : IAsyncLifetime
         await server.OpenAsync();
         await using var copy = new NpgsqlCommand(
             $"create database \"{name}\" template \"{owner.Database}\" strategy file_copy", server);
+        copy.CommandTimeout = 0;
         await copy.ExecuteNonQueryAsync();
 
         owner.Database = name;
