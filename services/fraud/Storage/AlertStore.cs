@@ -36,8 +36,6 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
             and (@Until::timestamptz is null or raised_at < @Until and position <= coalesce((
                 select position from alerts where raised_at > @Until + interval '1 hour'
                 order by raised_at limit 1), (select max(position) from alerts)))
-        order by position
-        limit @limit
         """;
 
     /// <summary>Alerts in the order of raising, after a position.</summary>
@@ -48,8 +46,11 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
     public async Task<IReadOnlyList<Alert>> ListAsync(
         AlertFilter filter, long after, int limit, CancellationToken cancellation)
     {
+        // PostgreSQL assumes that a reason is spread evenly, and would read all alerts in order to find those of a new
+        // or rare one. No index has the order "position + 0", so then it uses the index of reasons.
+        var isRare = filter.Reason is { } reason && await IsRareAsync(reason, after, cancellation);
         var rows = await database.ReadFilteredAsync<AlertRow>(
-            Filtered,
+            $"{Filtered} order by {(isRare ? "position + 0" : "position")} limit @limit",
             new
             {
                 after,
@@ -69,6 +70,18 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
             },
             cancellation);
         return [.. rows.Select(row => row.ToAlert())];
+    }
+
+    // Among the alerts that follow a position.
+    private Task<bool> IsRareAsync(string reason, long after, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select count(*) < 5
+            from (select reason_codes from alerts where position > @after order by position limit 500) as following
+            where @reason = any(reason_codes)
+            """;
+
+        return database.ExecuteScalarAsync<bool>(Sql, new { reason, after }, cancellation);
     }
 
     public async Task<Alert?> FindAsync(Guid alertId, CancellationToken cancellation)

@@ -111,8 +111,8 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         insert into model_changes (version, change, made_by, made_at)
         select version, 'promoted', 'test', now() from models order by version;
         insert into policies (version, content, made_at) select version::text, '{{_policy}}', now() from models;
-        insert into recent_changes select i / 70, false, '' from generate_series(1, {{Many}}) as i;
-        select setval('positions', {{Many}} / 70);
+        insert into recent_changes select i / ({{Many}} / 250), false, '' from generate_series(1, {{Many}}) as i;
+        select setval('positions', 250);
         insert into imported_messages (at_ms, message_id, queue, type, body, received_at)
         select i, gen_random_uuid(), '', '', '', now() - interval '1 minute' from generate_series(1, {{Many}}) as i;
         insert into erased_ids (id_hash) select sha256(payment_id::bytea) from decisions;
@@ -134,6 +134,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
             new() { Payment = "p39" },
             new() { Reason = "rare" },
             new() { Reason = "dear" },
+            new() { Reason = "unknown" },
             new() { Assignee = "anna" },
             new() { CaseId = IdOf(39) },
             new() { Since = _now.AddDays(-1) },
@@ -165,6 +166,16 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         {
             await AssertPagesAsync<CaseStore>((store, after) => store.ListAsync(filter, after, Page, default), filter);
         }
+    }
+
+    [Fact]
+    public async Task Alerts_of_a_new_rule_are_found_without_reading_the_older_ones()
+    {
+        await RunAsync($"update alerts set reason_codes = '{{new}}' where position > {Many - 900}; analyze alerts");
+
+        await AssertCheapAsync<AlertStore>(async alerts => Assert.Equal(
+            Enumerable.Range(Many - 899, Page).Select(position => (long)position),
+            (await alerts.ListAsync(new() { Reason = "new" }, 0, Page, default)).Select(alert => alert.Position)));
     }
 
     [Fact]
