@@ -185,7 +185,10 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         await AssertCheapAsync<ForecastStore>(store => store.RequestRunAsync(default));
         await AssertCheapAsync<ForecastStore>(store => store.FindLastRunAsync(default));
         var window = new SalesWindow(_today.AddDays(-730), _today.AddDays(-180), _today.AddDays(-1), _today, 1);
-        await AssertCheapAsync<SalesStore>(store => store.ReadAsync("p1", window, Page, default));
+
+        // A page may read the cancellations once, where that is cheaper than looking up each of its orders.
+        await AssertCheapAsync<SalesStore>(
+            store => store.ReadAsync("p1", window, Page, default), most: Math.Max(Most, Many / 100));
         await AssertCheapAsync<SalesStore>(store => store.ReadAsync(["p1", "p2"], window, default));
         await AssertCheapAsync<StockStore>(store => store.ReadStockOutsAsync(["p1"], default));
     }

@@ -30,6 +30,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
 
     private const int Usual = 20_000;
 
+    private readonly List<string> _costly = [];
     private WebApplication _service = null!;
     private LentVirtualHost _broker = null!;
 
@@ -90,6 +91,8 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
             var name = new NpgsqlConnectionStringBuilder(Database.ConnectionString).Database!;
             await ServiceDatabase.DropAsync(backends.PostgresAdministrator, name, role: null);
         }
+
+        Assert.True(_costly.Count == 0, string.Join('\n', _costly));
     }
 
     /// <summary>A part of the service.</summary>
@@ -103,7 +106,10 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
         await connection.ExecuteAsync(sql);
     }
 
-    /// <summary>Fails if a statement of what a part of the service does reads or sorts much more than a page.</summary>
+    /// <summary>
+    /// Fails the test if a statement reads or sorts much more than a page. It fails at its end and names all such
+    /// statements, since filling large tables again takes minutes.
+    /// </summary>
     protected async Task AssertCheapAsync<TStore>(
         Func<TStore, Task> read, [CallerArgumentExpression(nameof(read))] string what = "", int most = Most)
         where TStore : notnull
@@ -111,6 +117,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
         var store = Get<TStore>();
         var rows = await Plans.RowsOfAsync(() => read(store));
         Assert.NotEmpty(rows);
-        Assert.All(rows, node => Assert.True(node.Rows <= most, $"{what}: {node.Node} reads {node.Rows} rows."));
+        _costly.AddRange(
+            rows.Where(node => node.Rows > most).Select(node => $"{what}: {node.Node} reads {node.Rows} rows."));
     }
 }
