@@ -113,7 +113,11 @@ internal sealed class ProfileJob(
             done = await RefreshAsync(
                 after, imports ? DueMarks.AllButVisits : DueMarks.AllButVisitsAndImports, served, cancellation);
             await repair.AdvanceAsync(done.Count, cancellation);
-            after = done.Count > 0 ? done[^1] : after;
+            if (done.Count == BatchSize)
+            {
+                // A restart of Redis may bring erased customers back, and lose what this pass has written.
+                after = await repair.FollowAsync(cancellation) ? string.Empty : done[^1];
+            }
         }
         while (done.Count == BatchSize);
     }

@@ -19,12 +19,13 @@ internal sealed partial class ProfileRepair(
     private bool _isRefilling;
 
     /// <summary>Only for the job that writes profiles, while none of its writes is under way.</summary>
-    public async Task FollowAsync(CancellationToken cancellation)
+    /// <returns>Whether it found that Redis restarted or lost data.</returns>
+    public async Task<bool> FollowAsync(CancellationToken cancellation)
     {
         if (await epochs.TryReadAsync() is not { } epoch
             || (epoch == _epoch && clock.GetElapsedTime(_notedAt) < _interval))
         {
-            return;
+            return false;
         }
 
         (var whole, _isRefilling) = await database.QuerySingleAsync<(string?, bool)>(
@@ -39,6 +40,7 @@ internal sealed partial class ProfileRepair(
         var position = await database.ExecuteScalarAsync<long>("select nextval('positions')", null, cancellation);
         await epochs.TryNoteAsync(Key, position, _lifetime, epoch);
         (_epoch, _notedAt) = (epoch, clock.GetTimestamp());
+        return whole != epoch;
     }
 
     /// <summary>Counts profiles as written, if any are missing.</summary>

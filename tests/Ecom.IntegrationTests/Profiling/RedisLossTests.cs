@@ -2,8 +2,10 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Cli.Services;
+using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using StackExchange.Redis;
 using Xunit;
@@ -101,9 +103,51 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
 
         await using var back = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
         await Eventually.BeTrueAsync(() => back.GetDatabase().KeyExistsAsync("profiling:profile:{bob}"));
-        Assert.False(await back.GetDatabase().KeyExistsAsync("profiling:profile:{ann}"));
-        Assert.False(await back.GetDatabase().KeyExistsAsync("profiling:prediction:{cy}"));
+
+        // A batch that was under way may write bob before the restart is noticed.
+        await Eventually.BeTrueAsync(async () =>
+            await back.GetDatabase().KeyExistsAsync(["profiling:profile:{ann}", "profiling:prediction:{cy}"]) == 0);
         await ReadProfileAsync("ann", p => p.Orders == -1);
+    }
+
+    [Fact]
+    public async Task An_erased_customer_is_deleted_again_without_waiting_for_the_end_of_a_long_pass()
+    {
+        await PublishAsync(Order("o1", "ann", Now));
+        await SettleAsync();
+        await _own.StopAsync();
+        var older = _own.ReadFiles();
+        await _own.StartAsync();
+        await PublishAsync(Order("o2", "bob", Now));
+        await PublishAsync(Erased("ann", Now));
+        await SettleAsync();
+
+        // A pass of two batches, each of which waits for a lock.
+        await using var first = new NpgsqlConnection(Database);
+        await using var second = new NpgsqlConnection(Database);
+        await Task.WhenAll(first.OpenAsync(), second.OpenAsync());
+        await using var holdingFirst = await first.BeginTransactionAsync();
+        await first.ExecuteAsync("lock table profiles in exclusive mode");
+        await second.ExecuteAsync("""
+            insert into changed_customers (customer_id, live, visit)
+            select id, false, false from (select 'bob' union select 'c' || generate_series(100, 999)) ids (id)
+            """);
+        await using var holdingSecond = await second.BeginTransactionAsync();
+        await second.ExecuteAsync("select from changed_customers where customer_id = 'c999' for update");
+        await WaitForBlockedAsync(first);
+
+        await _own.KillAsync();
+        _own.ReplaceFiles(older);
+        await _own.StartAsync();
+        await Eventually.ReadAsync(Service.Services.GetRequiredService<RedisEpoch>().TryReadAsync, e => e is not null);
+        await holdingFirst.CommitAsync();
+        await WaitForBlockedAsync(second);
+
+        await using var back = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
+        Assert.False(await back.GetDatabase().KeyExistsAsync("profiling:profile:{ann}"));
+
+        Task WaitForBlockedAsync(NpgsqlConnection by) => Eventually.BeTrueAsync(
+            async () => await CountAsync($"pg_stat_activity where {by.ProcessID} = any(pg_blocking_pids(pid))") > 0);
     }
 
     [Fact]
