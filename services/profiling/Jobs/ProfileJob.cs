@@ -104,7 +104,11 @@ internal sealed class ProfileJob(
             }
 
             // What came since the news were taken waits for the next ones: else most profiles would be made twice.
-            await RefreshNewsAsync(served, visits, cancellation);
+            if (await RefreshNewsAsync(served, visits, cancellation))
+            {
+                after = string.Empty;
+            }
+
             if (visits)
             {
                 _visits.End();
@@ -122,18 +126,26 @@ internal sealed class ProfileJob(
         while (done.Count == BatchSize);
     }
 
-    // One pass in the order of ids: a customer who changes all the time cannot keep the job busy for ever.
-    private async Task RefreshNewsAsync(ServedSegments? served, bool visits, CancellationToken cancellation)
+    /// <summary>One pass in the order of ids, so that a customer who keeps changing cannot make it endless.</summary>
+    /// <returns>Whether Redis restarted or lost data meanwhile.</returns>
+    private async Task<bool> RefreshNewsAsync(ServedSegments? served, bool visits, CancellationToken cancellation)
     {
         IReadOnlyList<string> done;
+        var isLost = false;
         var after = string.Empty;
         do
         {
             done = await RefreshAsync(
                 after, visits ? DueMarks.NewsAndVisits : DueMarks.News, served, cancellation);
-            after = done.Count > 0 ? done[^1] : after;
+            if (done.Count == BatchSize)
+            {
+                after = done[^1];
+                isLost |= await repair.FollowAsync(cancellation);
+            }
         }
         while (done.Count == BatchSize);
+
+        return isLost;
     }
 
     private async Task<IReadOnlyList<string>> RefreshAsync(

@@ -36,7 +36,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         _own.DeleteFiles();
         await _own.StartAsync();
 
-        // Nobody asks for them meanwhile. The test's own connection is patient, the service's is not.
+        // Nobody asks for them meanwhile.
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
         foreach (var customer in new[] { "ann", "bob" })
         {
@@ -110,8 +110,10 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         await ReadProfileAsync("ann", p => p.Orders == -1);
     }
 
-    [Fact]
-    public async Task An_erased_customer_is_deleted_again_without_waiting_for_the_end_of_a_long_pass()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_erased_customer_is_deleted_again_without_waiting_for_the_end_of_a_long_pass(bool isLive)
     {
         await PublishAsync(Order("o1", "ann", Now));
         await SettleAsync();
@@ -128,9 +130,9 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         await Task.WhenAll(first.OpenAsync(), second.OpenAsync());
         await using var holdingFirst = await first.BeginTransactionAsync();
         await first.ExecuteAsync("lock table profiles in exclusive mode");
-        await second.ExecuteAsync("""
+        await second.ExecuteAsync($"""
             insert into changed_customers (customer_id, live, visit)
-            select id, false, false from (select 'bob' union select 'c' || generate_series(100, 999)) ids (id)
+            select id, {isLive}, false from (select 'bob' union select 'c' || generate_series(100, 999)) ids (id)
             """);
         await using var holdingSecond = await second.BeginTransactionAsync();
         await second.ExecuteAsync("select from changed_customers where customer_id = 'c999' for update");
@@ -169,7 +171,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     protected override async Task<string> StartRedisAsync(Backends backends)
     {
         _own = await backends.StartOwnRedisAsync();
-        return _own.Configuration + ",connectTimeout=1000,asyncTimeout=1000";
+        return _own.Configuration + ",connectTimeout=5000,asyncTimeout=5000";
     }
 
     private async Task<long> WaitingAsync() =>
