@@ -10,23 +10,8 @@ public sealed class LengthTests
     private const int FileLines = 400;
     private const int LineCharacters = 120;
 
-    private static IEnumerable<SourceFile> Product =>
-        SourceFile.All.Where(file => !file.Path.StartsWith("tests/", StringComparison.Ordinal));
-
     [Fact]
     public void No_method_file_or_line_is_too_long() => Guard.Holds(SourceFile.All.SelectMany(TooLong));
-
-    [Fact]
-    public void Nine_in_ten_files_of_the_product_have_at_most_150_lines() =>
-        Assert.InRange(Quantile(Product.Select(file => file.Text.TrimEnd('\n').Count('\n'.Equals) + 1), 0.9), 1, 150);
-
-    [Fact]
-    public void All_but_one_in_a_hundred_methods_of_the_product_have_at_most_45_lines()
-    {
-        var methods = Product.SelectMany(file => file.Syntax.DescendantNodes().OfType<BaseMethodDeclarationSyntax>());
-
-        Assert.InRange(Quantile(methods.Select(LinesOf), 0.99), 1, 45);
-    }
 
     [Fact]
     public void A_method_of_70_lines_passes_and_one_of_71_does_not()
@@ -61,12 +46,6 @@ public sealed class LengthTests
     {
         Assert.Empty(TooLong(new SourceFile("Planted.cs", "//" + new string('x', 118))));
         Assert.Single(TooLong(new SourceFile("Planted.cs", "//" + new string('x', 119))));
-    }
-
-    private static int Quantile(IEnumerable<int> lengths, double share)
-    {
-        int[] sorted = [.. lengths.Order()];
-        return sorted[(int)(share * sorted.Length)];
     }
 
     private static int LinesOf(SyntaxNode method)

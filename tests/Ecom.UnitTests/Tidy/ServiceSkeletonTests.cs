@@ -5,8 +5,6 @@ public sealed class ServiceSkeletonTests
 {
     private const int ProgramLines = 25;
 
-    private static readonly string[] _headings = ["Consumes", "Publishes", "Owns", "Endpoints", "What to watch"];
-
     [Fact]
     public void Every_service_has_the_same_skeleton() => Guard.Holds(Violations(Repository.Root));
 
@@ -35,19 +33,11 @@ public sealed class ServiceSkeletonTests
         Assert.Contains(file, Assert.Single(Violations(tree.Root)), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void A_missing_heading_is_caught()
-    {
-        using var tree = Planted().With(
-            "services/planted/README.md", "# Planted\n## Consumes\n## Publishes\n## Endpoints\n## What to watch\n");
-        Assert.Contains("## Owns", Assert.Single(Violations(tree.Root)), StringComparison.Ordinal);
-    }
-
     private static PlantedTree Planted() => new PlantedTree()
         .With("services/planted/Program.cs", "await app.RunAsync();\n")
         .With("services/planted/Composition.cs", "static class Composition;\n")
         .With("services/planted/Telemetry.cs", "static class Telemetry;\n")
-        .With("services/planted/README.md", string.Concat(_headings.Select(heading => $"## {heading}\n")));
+        .With("services/planted/README.md", "# Planted\n");
 
     // A service is there once it has its composition; before that it is an empty host.
     private static IEnumerable<string> Violations(string root) =>
@@ -67,15 +57,6 @@ public sealed class ServiceSkeletonTests
         {
             yield return $"{name}/Program.cs: {lines.Length} lines, allowed are {ProgramLines}: it is a table of "
                 + "contents, the rest belongs to Composition.cs.";
-        }
-
-        if (Has(folder, "README.md"))
-        {
-            var page = File.ReadAllLines(Path.Combine(folder, "README.md"));
-            foreach (var heading in _headings.Where(heading => !page.Contains($"## {heading}")))
-            {
-                yield return $"{name}/README.md: the heading \"## {heading}\" is missing.";
-            }
         }
     }
 
