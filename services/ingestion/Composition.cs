@@ -49,9 +49,11 @@ internal static class Composition
         services.AddSingleton<LogReader>();
         services.AddSingleton<RecentEvents>();
         services.AddSingleton<CustomerData>();
+        services.AddSingleton<ConsentStore>();
         services.AddSingleton<GroupTransaction>();
         services.AddHosted<EventWriter>();
         services.AddHostedService<PartitionJob>();
+        services.AddHostedService<ConsentRepairJob>();
         services.AddSingleton<LogRetention>();
         services.AddHosted<RetentionJob>();
         builder.AddDoor();

@@ -61,4 +61,9 @@ public sealed record CustomerTraits
 public sealed record CustomerConsent(
     [property: JsonPropertyName("purpose")] string Purpose,
     [property: JsonPropertyName("granted")] bool Granted,
-    [property: JsonPropertyName("at")] DateTimeOffset? At = null);
+    [property: JsonPropertyName("at")] DateTimeOffset? At = null)
+{
+    /// <summary>Where the customer said so, such as "checkout"; at most 100 characters.</summary>
+    [JsonPropertyName("source")]
+    public string? Source { get; init; }
+}

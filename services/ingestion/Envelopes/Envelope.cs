@@ -36,6 +36,8 @@ internal sealed record Envelope
 
     public required Fields Context { get; init; }
 
+    public IReadOnlyList<ConsentStatement> Consents { get; init; } = [];
+
     /// <summary>Customer id, else anonymous id, else what the contract names.</summary>
     public string PartitionKey(string? otherwise = null) => CustomerId ?? AnonymousId ?? otherwise ?? MessageId;
 

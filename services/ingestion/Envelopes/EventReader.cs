@@ -81,6 +81,7 @@ internal sealed class EventReader(
             Kind = mapped?.Kind ?? Name(type, name),
             CustomerId = Storable(envelope.CustomerId),
             AnonymousId = Storable(envelope.AnonymousId),
+            Consents = envelope.CustomerId is { Length: <= CleanText.LongestId } ? envelope.Consents : [],
             IsAlias = type == "alias",
             OccurredAt = envelope.OccurredAt,
             ReceivedAt = receipt.ReceivedAt,
@@ -114,9 +115,9 @@ internal sealed class EventReader(
     private Envelope ReadEnvelope(Fields root, Guid eventId, Receipt receipt, string? type)
     {
         var envelope = Envelope.Read(root, eventId, receipt, personal);
-        if (type is "track" or "page" or "screen" && !envelope.Traits.Lacks("consents"))
+        if (ConsentReader.Read(envelope, isIdentify: type is "identify" or "alias") is { Count: > 0 } consents)
         {
-            envelope.Traits.Describing.Fail(Reasons.TraitNotKept, "consents", "only an identify event changes them");
+            envelope = envelope with { Consents = consents };
         }
 
         if (type != "alias")

@@ -54,6 +54,9 @@ internal sealed record ReadEvent
     /// <summary>What to tell if the event is the first to name both its browser and its customer; else null.</summary>
     public CustomerIdentified? Link { get; init; }
 
+    /// <summary>The customer's grants and withdrawals. Withdrawals count even if the event is rejected.</summary>
+    public IReadOnlyList<ConsentStatement> Consents { get; init; } = [];
+
     /// <summary>Keyed hash of the phone number among the traits.</summary>
     public string? PhoneHash { get; init; }
 

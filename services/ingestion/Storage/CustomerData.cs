@@ -32,7 +32,7 @@ internal sealed class CustomerData(NpgsqlDataSource database, Outbox outbox, Era
             from customers where customer_id = @customerId
             """;
         const string Consents = """
-            select purpose, granted, at from consents where customer_id = @customerId order by purpose
+            select purpose, granted, at, source from consents where customer_id = @customerId order by purpose
             """;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);

@@ -107,8 +107,6 @@ internal static class CustomerStore
                 ChangedAt = Array.ConvertAll(said, customer => customer[^1].Said.IdentifiedAt),
             },
             cancellation);
-        await ConsentStore.WriteAsync(
-            connection, [.. said.SelectMany(one => one).Select(one => one.Said)], cancellation);
     }
 
     private static string Merge(IEnumerable<IReadOnlyDictionary<string, string>> traits)

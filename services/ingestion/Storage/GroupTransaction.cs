@@ -18,6 +18,7 @@ internal sealed class GroupTransaction(
     Outbox outbox,
     ErasedIds erased,
     EventPartitions partitions,
+    ConsentStore consents,
     Counters counters,
     MoneyConverter money)
 {
@@ -44,6 +45,8 @@ internal sealed class GroupTransaction(
         await ClaimAsync(connection, events, leaders, verdicts, cancellation);
         var products = await WriteProductsAsync(connection, events, leaders, verdicts, cancellation);
         var accepted = events.Where((_, i) => leaders[i] == i && verdicts[i] is null).ToArray();
+        var rejected = events.Where((_, i) => verdicts[i]?.Status == VerdictStatus.Rejected);
+        accepted = await consents.ApplyAsync(connection, accepted, rejected, cancellation);
         var links = await WriteCustomersAsync(connection, accepted, cancellation);
         var (entries, messages) = Compose(accepted, products, links);
         await EventLog.AppendAsync(connection, entries, cancellation);

@@ -1,133 +1,216 @@
 using System.Text.Json;
 using Ecom.Contracts.Customers;
-using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
 using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// What a customer allows, by purpose. It decides whom the shop may write to, so an entry of <c>consents</c> without a
-/// readable true or false counts as withdrawn. The verdict names everything that could not be read; no event is lost
-/// by it.
+/// Reads an event's grants and withdrawals. Any event of a customer can withdraw, but only an identify event can grant.
+/// What cannot be read is reported, and never causes a rejection.
 /// </summary>
-internal static class ConsentReader
+internal sealed class ConsentReader(Envelope envelope)
 {
-    private const int Most = 50;
+    public const int MaxConsents = 50;
 
-    public static IReadOnlyList<Consent> Read(Envelope envelope)
+    // Limits the work for one oversized list, which is still searched for withdrawals.
+    private const int MaxEntries = 500;
+
+    private readonly List<ConsentStatement> _statements = [];
+
+    public static IReadOnlyList<ConsentStatement> Read(Envelope envelope, bool isIdentify)
     {
-        if (!envelope.Context.Lacks("consent"))
+        var reader = new ConsentReader(envelope);
+        if (isIdentify || envelope.CustomerId is not null)
         {
-            envelope.Context.Fail(Reasons.TraitNotKept, "consent", "only the trait consents is kept");
+            reader.ReadEvent(isIdentify);
+        }
+        else if (!envelope.Traits.Lacks("consents"))
+        {
+            envelope.Traits.Describing.Fail(Reasons.TraitNotKept, "consents", "the event has no userId");
         }
 
-        var consents = OfTraits(envelope);
-        return envelope.Root.Lacks("consent") ? consents : [.. consents, .. OfGoogle(envelope)];
+        return reader._statements;
     }
 
-    // Google has a third value, CONSENT_UNSPECIFIED: what is not DENIED withdraws nothing.
-    private static List<Consent> OfGoogle(Envelope envelope)
+    private void ReadEvent(bool isIdentify)
     {
-        var stated = envelope.Root.Describing.Object("consent");
-        var purposes = stated.Names().ToArray();
-        if (purposes.Length > Most)
+        var context = envelope.Context;
+        var noGrant = isIdentify ? null : "only an identify event grants consent";
+        var noBannerGrant = isIdentify ? "only the trait consents grants consent" : noGrant;
+        ReadField(envelope.Traits, "consents", ReadConsents, noGrant);
+        ReadField(envelope.Root, "consent", ReadGoogle, noGrant);
+        if (!envelope.Root.Lacks("traits") && context.IsObject("traits"))
         {
-            envelope.Root.Describing.Fail(Reasons.OutOfRange, "consent", $"{purposes.Length} consents, at most {Most}");
-            return [];
+            ReadField(context.Object("traits"), "consents", ReadConsents, noBannerGrant);
         }
 
-        var consents = new List<Consent>();
-        foreach (var name in purposes)
+        if (envelope.CustomerId is null)
         {
-            var said = Fields.TextIn(stated.Value(name))?.ToUpperInvariant();
-            if (CleanText.Clean(name) is not { Length: > 0 and <= CleanText.LongestId } purpose)
+            context.Known<string>("consent", null, Reasons.TraitNotKept);
+            context.Known<string>("consentManagement", null, Reasons.TraitNotKept);
+            return;
+        }
+
+        // Consent banners repeat their state on every event, so a grant from there would undo each unsubscription.
+        ReadField(context, "consent", ReadSegment, noBannerGrant);
+        ReadField(context, "consentManagement", ReadRudderStack, noBannerGrant);
+        if (envelope.Traits.IsObject("consent"))
+        {
+            ReadField(envelope.Traits, "consent", ReadSegment, noBannerGrant);
+        }
+    }
+
+    private void ReadField(
+        Fields parent, string name, Func<Fields, string, IEnumerable<Entry>> parse, string? whyNoGrant)
+    {
+        if (parent.Lacks(name))
+        {
+            return;
+        }
+
+        parent = parent.Describing;
+        var entries = parse(parent, name).Take(MaxEntries).ToArray();
+        if (entries.Length > MaxConsents)
+        {
+            whyNoGrant = $"more than {MaxConsents} consents: only withdrawals among the first {MaxEntries} count";
+            parent.Fail(Reasons.OutOfRange, name, whyNoGrant);
+        }
+
+        foreach (var entry in entries)
+        {
+            if (CleanText.Clean(entry.Purpose) is not { Length: > 0 and <= CleanText.LongestId } purpose)
             {
-                envelope.Root.Describing.Fail(
-                    Reasons.PurposeMissing, "consent", $"a purpose has 1 to {CleanText.LongestId} characters");
+                parent.Fail(Reasons.PurposeMissing, name, $"a purpose has 1 to {CleanText.LongestId} characters");
             }
-            else if (said is "GRANTED" or "DENIED")
+            else if (entry.Granted && whyNoGrant is not null)
             {
-                consents.Add(new Consent
-                {
-                    Purpose = purpose.ToLowerInvariant(),
-                    Granted = said == "GRANTED",
-                    At = envelope.OccurredAt,
-                });
+                parent.Fail(Reasons.TraitNotKept, name, whyNoGrant);
             }
             else
             {
-                stated.Fail(Reasons.ValueUnknown, name, "GRANTED or DENIED; the consent stays as it was");
+                var (at, bound) = ConsentTime.Read(entry.Details, entry.Granted, envelope);
+                var consent = new Consent
+                {
+                    Purpose = purpose.ToLowerInvariant(),
+                    Granted = entry.Granted,
+                    At = at,
+                    Source = entry.Details.ShortText("source") is { } source and not Redaction.Mask ? source : null,
+                };
+                _statements.Add(new ConsentStatement(consent, bound));
             }
         }
-
-        return consents;
     }
 
-    private static IReadOnlyList<Consent> OfTraits(Envelope envelope)
+    private static IEnumerable<Entry> ReadConsents(Fields traits, string name) => traits.IsObject(name)
+        ? ReadObject(traits.Object(name))
+        : Items(traits, name).SelectMany((item, i) =>
+            ReadObject(new Fields(item, $"{traits.Path}.{name}[{i}]", traits.Fault, describes: true)));
+
+    private static IEnumerable<Entry> ReadObject(Fields item)
     {
-        var traits = envelope.Traits.Describing;
-        if (traits.Array("consents") is not { } stated)
+        if (item.Element.ValueKind != JsonValueKind.Object)
         {
+            item.Fault.LeaveOut(
+                new Rejection(Reasons.NotAnObject, item.Path, """as {"purpose":"marketing","granted":true}"""));
             return [];
         }
 
-        if (stated.GetArrayLength() > Most)
+        if (item.Lacks("purpose") && item.Lacks("granted"))
         {
-            traits.Fail(Reasons.OutOfRange, "consents", $"{stated.GetArrayLength()} consents, at most {Most}");
-            return [];
+            return Purposes(item).Select(name => item.IsObject(name)
+                ? ReadEntry(item.Object(name), name)
+                : new Entry(name, ReadChoice(item, name) ?? false, item));
         }
 
-        return [.. stated.EnumerateArray()
-            .Select((item, i) => Read(item, $"{traits.Path}.consents[{i}]", envelope)).OfType<Consent>()];
+        if (item.ShortText("purpose") is { } purpose)
+        {
+            return [ReadEntry(item, purpose)];
+        }
+
+        item.Fail(Reasons.PurposeMissing, "purpose");
+        return [];
     }
 
-    private static Consent? Read(JsonElement item, string path, Envelope envelope)
+    private static Entry ReadEntry(Fields entry, string purpose)
     {
-        var fault = envelope.Traits.Fault;
-        if (item.ValueKind != JsonValueKind.Object)
-        {
-            fault.LeaveOut(new Rejection(Reasons.NotAnObject, path, """as {"purpose":"marketing","granted":true}"""));
-            return null;
-        }
-
-        var fields = new Fields(item, path, fault, describes: true);
-        var purpose = fields.ShortText("purpose");
-        if (purpose is null)
-        {
-            fields.Fail(Reasons.PurposeMissing, "purpose");
-            return null;
-        }
-
-        var granted = fields.Flag("granted");
+        var granted = entry.Flag("granted");
         if (granted is null)
         {
-            fields.Fail(Reasons.GrantedMissing, "granted", "true, or false if it was withdrawn");
+            entry.Fail(Reasons.GrantedMissing, "granted", "true, or false if it was withdrawn");
         }
 
-        return new Consent
+        if (entry.Names().FirstOrDefault(name => name is not ("purpose" or "granted" or "at" or "source")) is { } other)
         {
-            Purpose = purpose.ToLowerInvariant(),
-            Granted = granted ?? false,
-            At = ReadTime(fields, envelope),
-        };
+            entry.Fail(Reasons.TraitNotKept, other, "only purpose, granted, at and source are kept");
+        }
+
+        return new Entry(purpose, granted ?? false, entry);
     }
 
-    // A time ahead of now would win over what the customer says next.
-    private static DateTimeOffset ReadTime(Fields fields, Envelope envelope)
+    // Google has a third value, CONSENT_UNSPECIFIED, which changes nothing.
+    private static IEnumerable<Entry> ReadGoogle(Fields root, string name)
     {
-        if (fields.Time("at") is not { } stated)
+        var choices = root.Object(name);
+        foreach (var purpose in Purposes(choices))
         {
-            return envelope.OccurredAt;
+            var text = Fields.TextIn(choices.Value(purpose));
+            var granted = string.Equals(text, "GRANTED", StringComparison.OrdinalIgnoreCase);
+            if (granted || ParseChoice(text) is false)
+            {
+                yield return new Entry(purpose, granted, choices);
+            }
+            else
+            {
+                choices.Fail(Reasons.ValueUnknown, purpose, "GRANTED or DENIED; the consent stays as it was");
+            }
         }
-
-        var receivedAt = envelope.Receipt.ReceivedAt;
-        var (at, reason) = EventClock.Resolve(stated, envelope.SentAt, receivedAt, envelope.Backfill);
-        if (reason is not null)
-        {
-            fields.Fail(reason, "at");
-        }
-
-        return at < receivedAt ? at : EventClock.ToMicrosecond(receivedAt);
     }
+
+    private static IEnumerable<Entry> ReadSegment(Fields context, string name)
+    {
+        var consent = context.Object(name);
+        var choices = consent.Lacks("categoryPreferences") ? consent : consent.Object("categoryPreferences");
+        foreach (var purpose in Purposes(choices))
+        {
+            if (ReadChoice(choices, purpose) is { } granted)
+            {
+                yield return new Entry(purpose, granted, choices);
+            }
+        }
+    }
+
+    private static IEnumerable<Entry> ReadRudderStack(Fields context, string name)
+    {
+        var consent = context.Object(name);
+        return Items(consent, "deniedConsentIds").Select(id => new Entry(Fields.TextIn(id), false, consent))
+            .Concat(Items(consent, "allowedConsentIds").Select(id => new Entry(Fields.TextIn(id), true, consent)));
+    }
+
+    private static bool? ReadChoice(Fields choices, string purpose)
+    {
+        var choice = ParseChoice(Fields.TextIn(choices.Value(purpose)));
+        if (choice is null)
+        {
+            choices.Fail(Reasons.NotABoolean, purpose);
+        }
+
+        return choice;
+    }
+
+    private static bool? ParseChoice(string? text) => text?.ToLowerInvariant() switch
+    {
+        "true" or "1" or "yes" or "granted" => true,
+        "false" or "0" or "no" or "denied" => false,
+        _ => null,
+    };
+
+    private static IEnumerable<string> Purposes(Fields choices) =>
+        choices.Names().Where(name => name is not ("at" or "source")).Take(MaxEntries);
+
+    private static IEnumerable<JsonElement> Items(Fields parent, string name) =>
+        parent.Array(name)?.EnumerateArray().Take(MaxEntries) ?? [];
+
+    // Details is the object that may have the fields "at" and "source".
+    private sealed record Entry(string? Purpose, bool Granted, Fields Details);
 }

@@ -40,7 +40,8 @@ internal sealed class CustomEventMapping(PersonalData personal)
             ("email", said.EmailHash), ("email_domain", said.EmailDomain), ("country", said.Country),
             ("region", said.Region), ("city", said.City), ("gender", said.Gender),
             ("birth_year", said.BirthYear?.ToString(System.Globalization.CultureInfo.InvariantCulture)),
-            .. said.Consents.Select(one => ($"consent_{one.Purpose}", (string?)(one.Granted ? "true" : "false"))),
+            .. said.Consents.Take(ConsentReader.MaxConsents)
+                .Select(one => ($"consent_{one.Purpose}", (string?)(one.Granted ? "true" : "false"))),
             .. said.Traits.Select(trait => (trait.Key, (string?)trait.Value)),
         ];
         var properties = new Dictionary<string, string>(StringComparer.Ordinal);

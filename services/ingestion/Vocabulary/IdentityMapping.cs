@@ -32,7 +32,7 @@ internal sealed class IdentityMapping(PersonalData personal, TraitReader reader)
             City = city,
             BirthYear = TraitReader.BirthYear(traits, envelope.Receipt.ReceivedAt),
             Gender = TraitReader.Gender(traits),
-            Consents = ConsentReader.Read(envelope),
+            Consents = envelope.Consents is [] ? [] : [.. envelope.Consents.Select(statement => statement.Consent)],
             Traits = reader.Own(traits, address),
             EmailHash = email?.Hash,
             EmailDomain = email?.Derived,

@@ -53,7 +53,7 @@ internal static class ProfileTable
         left join lateral (
             select array_agg(purpose) filter (where granted) as purposes,
                    jsonb_agg(jsonb_build_object(
-                       'purpose', purpose, 'granted', granted,
+                       'purpose', purpose, 'granted', granted, 'source', source,
                        'at', to_char(at at time zone 'utc', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')) order by purpose)
                        as consents
             from consents where consents.customer_id = c.customer_id

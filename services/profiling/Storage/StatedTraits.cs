@@ -90,8 +90,8 @@ internal static class StatedTraits
     {
         const string Sql = """
             with said as (
-                select distinct on (customer_id, purpose) customer_id, purpose, granted, at, imported
-                from unnest($1, $2, $3, $4, $5) as said (customer_id, purpose, granted, at, imported)
+                select distinct on (customer_id, purpose) customer_id, purpose, granted, at, imported, source
+                from unnest($1, $2, $3, $4, $5, $6) as said (customer_id, purpose, granted, at, imported, source)
                 order by customer_id, purpose, at desc, granted
             ), marked as (
                 insert into changed_customers (customer_id, live, visit, consent, imported_at)
@@ -99,9 +99,10 @@ internal static class StatedTraits
                 from said left join consents c using (customer_id, purpose)
                 where said.granted and c.granted is not true and (c.at is null or c.at < said.at)
             )
-            insert into consents as c (customer_id, purpose, granted, at)
-            select customer_id, purpose, granted, at from said order by customer_id, purpose
-            on conflict (customer_id, purpose) do update set granted = excluded.granted, at = excluded.at
+            insert into consents as c (customer_id, purpose, granted, at, source)
+            select customer_id, purpose, granted, at, source from said order by customer_id, purpose
+            on conflict (customer_id, purpose) do update
+            set granted = excluded.granted, at = excluded.at, source = excluded.source
             where excluded.at > c.at or (excluded.at = c.at and not excluded.granted)
             """;
 
@@ -113,7 +114,8 @@ internal static class StatedTraits
                 Column(said.Select(one => one.Consent.Purpose)),
                 Column(said.Select(one => one.Consent.Granted)),
                 Column(said.Select(one => one.Consent.At)),
-                Column(said.Select(one => one.By.Backfill)));
+                Column(said.Select(one => one.By.Backfill)),
+                Column(said.Select(one => one.Consent.Source)));
         }
     }
 

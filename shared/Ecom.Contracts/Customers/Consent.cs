@@ -14,4 +14,7 @@ public sealed record Consent
 
     /// <summary>When the customer said so, UTC.</summary>
     public required DateTimeOffset At { get; init; }
+
+    /// <summary>Where the customer said so, such as "checkout"; null if unknown.</summary>
+    public string? Source { get; init; }
 }

@@ -40,6 +40,7 @@ public sealed class TraitTests(Backends backends) : ProfilingFixture(backends)
         Assert.Equal("""{"size":"38","level":"gold"}""", profile.GetProperty("traits").GetRawText());
         var consent = Assert.Single(profile.GetProperty("consents").EnumerateArray());
         Assert.False(consent.GetProperty("granted").GetBoolean());
+        Assert.Equal("checkout", consent.GetProperty("source").GetString());
         Assert.Equal(Now, consent.GetProperty("at").GetDateTimeOffset());
 
         await PublishAsync(Erased("ann", Now));
@@ -69,7 +70,7 @@ public sealed class TraitTests(Backends backends) : ProfilingFixture(backends)
     }
 
     private static Consent Say(bool granted, DateTimeOffset at) =>
-        new() { Purpose = "marketing", Granted = granted, At = at };
+        new() { Purpose = "marketing", Granted = granted, At = at, Source = "checkout" };
 
     private Task<JsonElement> ReadAsync(string customer, Func<JsonElement, bool> fits) => Eventually.ReadAsync(
         async () =>

@@ -51,8 +51,8 @@ public sealed class SentConsentTests
         Assert.Equal(path, Assert.Single(Google($""" "user_id":"u",{said}""").LeftOut).Path);
 
     [Theory]
-    [InlineData("page", """{"traits":{"consents":[{"purpose":"a","granted":false}]}}""", "$.context.traits.consents")]
-    [InlineData("identify", """{"consent":{"categoryPreferences":{"Advertising":false}}}""", "$.context.consent")]
+    [InlineData("page", """{"traits":{"consents":[{"purpose":"a","granted":true}]}}""", "$.context.traits.consents")]
+    [InlineData("identify", """{"consent":{"categoryPreferences":{"Advertising":true}}}""", "$.context.consent")]
     public void Consent_where_it_has_no_effect_is_named(string type, string context, string path) => Assert.Equal(
         path, Assert.Single(Read.Json($$"""{"type":"{{type}}","userId":"u","context":{{context}} }""").LeftOut).Path);
 

@@ -1,0 +1,53 @@
+using System.Text.RegularExpressions;
+using Ecom.Ingestion.Cleaning;
+using Ecom.Ingestion.Envelopes;
+
+namespace Ecom.Ingestion.Vocabulary;
+
+/// <summary>Dates a <see cref="ConsentStatement"/>, by the rules in docs/consent.md.</summary>
+internal static partial class ConsentTime
+{
+    private static readonly TimeSpan _maxZoneOffset = TimeSpan.FromHours(14);
+
+    // Senders cut off seconds, and their clocks differ a little.
+    private static readonly TimeSpan _tolerance = TimeSpan.FromMinutes(1);
+
+    /// <param name="entry">The object that may have the field <c>at</c>.</param>
+    /// <param name="granted">False for a withdrawal.</param>
+    /// <param name="envelope">The event.</param>
+    public static (DateTimeOffset At, DateTimeOffset Bound) Read(Fields entry, bool granted, Envelope envelope)
+    {
+        var receipt = EventClock.ToMicrosecond(envelope.Receipt.ReceivedAt);
+        if (entry.Lacks("at"))
+        {
+            // A live event with an old timestamp may be late, or come from a clock that is behind.
+            var occurred = Min(envelope.OccurredAt, receipt);
+            return (occurred, granted || envelope.Backfill ? occurred : receipt);
+        }
+
+        var stated = entry.Time("at");
+        var (at, reason) = EventClock.Resolve(stated, envelope.SentAt, receipt, envelope.Backfill);
+        if (stated is null || reason is not null)
+        {
+            entry.Fail(reason ?? Reasons.TimestampInvalid, "at");
+            return (receipt, granted ? DateTimeOffset.UnixEpoch : receipt);
+        }
+
+        at = Min(at, receipt);
+        if (ZoneOrUnixTime().IsMatch(entry.Text("at")!))
+        {
+            var lag = !envelope.Backfill && envelope.SentAt < receipt ? receipt - envelope.SentAt.Value : default;
+            return (at, granted ? at : Min(at + lag + _tolerance - TimeSpan.FromTicks(1), receipt));
+        }
+
+        entry.Fail(Reasons.TimestampInvalid, "at", "has no time zone, so a withdrawal wins if the order is unclear");
+        return granted ? (at, at - _maxZoneOffset)
+            : envelope.Backfill ? (at, Min(at.AddDays(1) + _maxZoneOffset, receipt))
+            : (receipt, receipt);
+    }
+
+    private static DateTimeOffset Min(DateTimeOffset first, DateTimeOffset second) => first < second ? first : second;
+
+    [GeneratedRegex("^[0-9]{9}|[Tt ].*[Zz+-]")]
+    private static partial Regex ZoneOrUnixTime();
+}

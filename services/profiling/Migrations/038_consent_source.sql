@@ -1,0 +1,1 @@
+alter table consents add column source text;
