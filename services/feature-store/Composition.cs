@@ -38,6 +38,7 @@ internal static class Composition
         builder.Services.AddSingleton<VisitHistory>();
         builder.Services.AddSingleton<TrainingLabels>();
         builder.Services.AddSingleton<Erasure>();
+        builder.Services.AddSingleton<ObjectionStore>();
         builder.Services.AddSingleton<LogFills>();
         builder.AddServiceClient<MessageLog>("Ingestion");
 

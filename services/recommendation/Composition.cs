@@ -69,6 +69,7 @@ internal static class Composition
         builder.Services.AddSingleton<OrderStore>();
         builder.Services.AddSingleton<GenerationStore>();
         builder.Services.AddSingleton<RatingStore>();
+        builder.Services.AddSingleton<ObjectionStore>();
         builder.Services.AddSingleton<AnswerStore>();
         builder.Services.AddSingleton<ListStore>();
         builder.Services.AddSingleton<RecentWrites>();
@@ -88,6 +89,7 @@ internal static class Composition
     private static void AddFollowers(WebApplicationBuilder builder)
     {
         builder.Services.AddHosted<Catalogue>();
+        builder.Services.AddHosted<Objections>();
         builder.Services.AddHosted<CurrentModel>();
         builder.Services.AddHosted<CurrentRatings>();
         builder.Services.AddHosted<PopularLists>();

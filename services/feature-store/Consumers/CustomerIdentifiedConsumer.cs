@@ -7,15 +7,16 @@ using MassTransit;
 
 namespace Ecom.FeatureStore.Consumers;
 
-/// <summary>Learns which anonymous ids belong to a customer.</summary>
+/// <summary>Learns which anonymous ids belong to a customer, and whether they object to profiling.</summary>
 [Gathered(InBundles = true)]
-internal sealed class CustomerIdentifiedConsumer(EventRecorder recorder, TimeProvider clock)
+internal sealed class CustomerIdentifiedConsumer(EventRecorder recorder, ObjectionStore objections, TimeProvider clock)
     : IConsumer<CustomerIdentified>
 {
     public async Task Consume(ConsumeContext<CustomerIdentified> context)
     {
         var message = context.Message;
         using var spans = EventSpans.Start(Telemetry.Source, "process customer-identified", [message.TraceParent]);
+        await objections.RecordAsync(message, context.CancellationToken);
         await recorder.RecordAsync(InboxEntry.Of(context), ShopEvents.From(message), context.CancellationToken);
         Telemetry.Lag.Record((clock.GetUtcNow() - message.ReceivedAt).TotalSeconds);
     }

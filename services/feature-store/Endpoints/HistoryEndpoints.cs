@@ -4,7 +4,7 @@ using Ecom.ServiceDefaults.Keys;
 
 namespace Ecom.FeatureStore.Endpoints;
 
-/// <summary>History for training, streamed.</summary>
+/// <summary>History for training, streamed, without customers who object to profiling.</summary>
 internal static class HistoryEndpoints
 {
     public static void MapHistory(this IEndpointRouteBuilder app)
@@ -36,18 +36,37 @@ internal static class HistoryEndpoints
     }
 
     private static NdjsonResult<VisitRow> GetVisits(
-        DateTimeOffset? after, VisitHistory history, CancellationToken cancellation) =>
-        new(history.ReadAsync(after, cancellation));
+        DateTimeOffset? after, VisitHistory history, ObjectionStore objections, CancellationToken cancellation) =>
+        new(objections.FilterAsync(
+            history.ReadAsync(after, cancellation), row => (row.CustomerId, null), cancellation));
 
     private static NdjsonResult<InteractionRow> GetInteractions(
-        DateTimeOffset? before, DateTimeOffset? after, InteractionHistory history, CancellationToken cancellation) =>
-        new(history.InteractionsAsync(after, before, cancellation));
+        DateTimeOffset? before,
+        DateTimeOffset? after,
+        InteractionHistory history,
+        ObjectionStore objections,
+        CancellationToken cancellation) => new(objections.FilterAsync(
+            history.InteractionsAsync(after, before, cancellation),
+            row => (row.CustomerId, row.AnonymousId),
+            cancellation));
 
     private static NdjsonResult<InteractionRow> GetRatings(
-        DateTimeOffset? before, DateTimeOffset? after, InteractionHistory history, CancellationToken cancellation) =>
-        new(history.RatingsAsync(after, before, cancellation));
+        DateTimeOffset? before,
+        DateTimeOffset? after,
+        InteractionHistory history,
+        ObjectionStore objections,
+        CancellationToken cancellation) => new(objections.FilterAsync(
+            history.RatingsAsync(after, before, cancellation),
+            row => (row.CustomerId, row.AnonymousId),
+            cancellation));
 
     private static NdjsonResult<OrderRow> GetOrders(
-        DateTimeOffset? before, DateTimeOffset? after, InteractionHistory history, CancellationToken cancellation) =>
-        new(history.OrdersAsync(after, before, cancellation));
+        DateTimeOffset? before,
+        DateTimeOffset? after,
+        InteractionHistory history,
+        ObjectionStore objections,
+        CancellationToken cancellation) => new(objections.FilterAsync(
+            history.OrdersAsync(after, before, cancellation),
+            row => (row.CustomerId, row.AnonymousId),
+            cancellation));
 }

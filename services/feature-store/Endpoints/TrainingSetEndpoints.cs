@@ -25,6 +25,7 @@ internal static class TrainingSetEndpoints
         FeatureSet set,
         EventHistory history,
         TrainingLabels labels,
+        ObjectionStore objections,
         IOptions<FeatureStoreOptions> options,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -47,8 +48,10 @@ internal static class TrainingSetEndpoints
 
         var rows = asked.Rows ?? [.. (await history.EntitiesAsync(kind, asked.At!.Value, cancellation))
             .Select(id => new RowAsked { Id = id, At = asked.At.Value })];
+        var excluded = await objections.ReadExcludedAsync(kind, cancellation);
         return new NdjsonResult<TrainingRow>(
-            RowsAsync(kind, set, features, rows, asked.Labels ?? [], history, labels, clock.GetUtcNow(), cancellation));
+            RowsAsync(kind, set, features, rows, asked.Labels ?? [], history, labels, clock.GetUtcNow(), cancellation)
+                .Where(row => !excluded.Contains(row.Id)));
     }
 
     private static ValidationProblem? CheckRows(TrainingSetAsked asked, int most)

@@ -25,6 +25,7 @@ namespace Ecom.FeatureStore.Jobs;
 /// </remarks>
 internal sealed partial class LogFillJob(
     LogFills fills,
+    ObjectionStore objections,
     Generations generations,
     OnlineFeatures online,
     ServiceIdentity identity,
@@ -84,7 +85,7 @@ internal sealed partial class LogFillJob(
             nameof(OrderCancelled) => Take(ShopEvents.From(message.As<OrderCancelled>())),
             nameof(OrderRefunded) => Take(ShopEvents.From(message.As<OrderRefunded>())),
             nameof(ProductChanged) => Take(ShopEvents.From(message.As<ProductChanged>())),
-            nameof(CustomerIdentified) => Take(ShopEvents.From(message.As<CustomerIdentified>())),
+            nameof(CustomerIdentified) => Identify(message.As<CustomerIdentified>()),
             nameof(PaymentAttempted) =>
                 recorder.RecordPaymentAsync(entry, message.As<PaymentAttempted>(), cancellation),
             nameof(PaymentDisputed) => recorder.RecordDisputeAsync(entry, message.As<PaymentDisputed>(), cancellation),
@@ -93,6 +94,9 @@ internal sealed partial class LogFillJob(
         };
 
         Task Take(IReadOnlyList<ShopEvent> events) => recorder.RecordAsync(entry, events, cancellation);
+
+        Task Identify(CustomerIdentified identified) =>
+            Task.WhenAll(objections.RecordAsync(identified, cancellation), Take(ShopEvents.From(identified)));
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Fill {Fill} from ingestion's log has caught up")]

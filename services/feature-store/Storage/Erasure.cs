@@ -107,6 +107,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         NpgsqlConnection connection, string customer, string[] anonymous, CancellationToken cancellation)
     {
         const string Sql = """
+            delete from profiling_consents where customer = @customer;
             delete from shop_events where customer = @customer;
             delete from shop_events where customer is null and anonymous = any(@anonymous);
             update shop_events set anonymous = null where anonymous = any(@anonymous);

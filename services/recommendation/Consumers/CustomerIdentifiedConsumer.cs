@@ -7,28 +7,34 @@ using MassTransit;
 
 namespace Ecom.Recommendation.Consumers;
 
-/// <summary>Hands a browser's history, cart and what it hid over to the customer it turned out to be.</summary>
+/// <summary>
+/// Records objections to profiling, and hands a browser's history, cart and hidden products over to its customer.
+/// </summary>
 [Gathered(InBundles = true)]
 internal sealed class CustomerIdentifiedConsumer(
-    BrowserLinks links, Reactions reactions, ImportedVisitors imported)
+    BrowserLinks links, ObjectionStore objections, Reactions reactions, ImportedVisitors imported)
     : IConsumer<CustomerIdentified>
 {
     public async Task Consume(ConsumeContext<CustomerIdentified> context)
     {
         var identified = context.Message;
-        if (identified.AnonymousId is not { } anonymousId)
+        await objections.RecordAsync(identified, context.CancellationToken);
+        List<string> changed = [Visitor.Customer(identified.CustomerId)];
+        if (identified.AnonymousId is { } anonymousId)
+        {
+            await links.AddAsync(
+                InboxEntry.Of(context), identified.CustomerId, anonymousId, identified.IdentifiedAt,
+                context.CancellationToken);
+            changed.Add(Visitor.Anonymous(anonymousId));
+        }
+        else if (!identified.Consents.Any(ObjectionStore.IsAboutProfiling))
         {
             return;
         }
 
-        await links.AddAsync(
-            InboxEntry.Of(context), identified.CustomerId, anonymousId, identified.IdentifiedAt,
-            context.CancellationToken);
-
         // Of a redelivered message too: it may have been interrupted here.
-        string[] both = [Visitor.Customer(identified.CustomerId), Visitor.Anonymous(anonymousId)];
         await (identified.Backfill
-            ? imported.AddAsync(both, context.CancellationToken)
-            : reactions.ApplyAsync(both, context.CancellationToken));
+            ? imported.AddAsync(changed, context.CancellationToken)
+            : reactions.ApplyAsync(changed, context.CancellationToken));
     }
 }

@@ -20,6 +20,7 @@ internal static class RatingEndpoints
     private static async Task<Results<Ok<PredictedRating>, ValidationProblem, ProblemHttpResult>> GetRating(
         CurrentRatings current,
         RatingStore ratings,
+        Objections objections,
         string productId,
         string? customerId,
         string? anonymousId,
@@ -43,7 +44,9 @@ internal static class RatingEndpoints
                 statusCode: StatusCodes.Status404NotFound);
         }
 
-        var own = await ratings.ReadRatingsAsync(visitor, cancellation);
+        var own = objections.UnlessObjecting(visitor) is null
+            ? []
+            : await ratings.ReadRatingsAsync(visitor, cancellation);
         return TypedResults.Ok(new PredictedRating
         {
             ProductId = productId,

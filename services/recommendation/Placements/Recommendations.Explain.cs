@@ -19,7 +19,7 @@ internal sealed partial class Recommendations
         }
 
         var model = current.Served;
-        var visitor = Visitor.Of(request.CustomerId, request.AnonymousId);
+        var visitor = objections.UnlessObjecting(Visitor.Of(request.CustomerId, request.AnonymousId));
         var values = await lists.ReadAsync(model, visitor, SeedsIn(model, request));
         return Explain(await WithCartAsync(request, model, values), product, model, visitor, values);
     }

@@ -18,6 +18,7 @@ internal sealed partial class Recommendations(
     TogetherLists together,
     AlikeLists alike,
     RecentlyShown recently,
+    Objections objections,
     Reactions reactions,
     ListPace pace,
     ServedAnswers served,
@@ -40,7 +41,7 @@ internal sealed partial class Recommendations(
         var started = Stopwatch.GetTimestamp();
         pace.NoteAnswer();
         var model = current.Served;
-        var visitor = Visitor.Of(request.CustomerId, request.AnonymousId);
+        var visitor = objections.UnlessObjecting(Visitor.Of(request.CustomerId, request.AnonymousId));
         var values = await lists.ReadAsync(model, visitor, SeedsIn(model, request));
         return Compose(await WithCartAsync(request, model, values), model, visitor, values, started);
     }

@@ -149,7 +149,8 @@ internal sealed class BrowserLinks
             select browser, customer, date_trunc('milliseconds', at)
             from unnest(@AnonymousIds, @CustomerIds, @Times) as link (browser, customer, at)
             on conflict (anonymous_id) do update
-            set customer_id = excluded.customer_id, identified_at = greatest(old.identified_at, excluded.identified_at)
+            set customer_id = excluded.customer_id, identified_at = greatest(old.identified_at, excluded.identified_at),
+                updated_at = now()
             where excluded.customer_id = old.customer_id
                 or (excluded.identified_at, excluded.customer_id) > (old.identified_at, old.customer_id)
             returning anonymous_id

@@ -13,7 +13,7 @@ internal sealed record VisitorHistory
 
     public required string Visitor { get; init; }
 
-    /// <summary>Newest first, without what is hidden or rated as bad.</summary>
+    /// <summary>Newest first, without what is hidden or rated as bad; empty after an objection to profiling.</summary>
     public required string[] Products { get; init; }
 
     /// <summary>The strongest <see cref="Interest"/> in each of the products.</summary>

@@ -110,6 +110,7 @@ internal sealed class VisitorStore
             {RecentWrites.Erase};
             delete from visitor_products where visitor = any(@Visitors);
             delete from visitor_segments where visitor = any(@Visitors);
+            delete from profiling_consents where customer_id = @customerId;
             update bought_orders set visitor = null where visitor = any(@Visitors);
             """;
 
@@ -122,7 +123,7 @@ internal sealed class VisitorStore
         [
             Visitor.Customer(customerId), .. anonymousIds.Concat(linked).Distinct().Select(Visitor.Anonymous),
         ];
-        await connection.ExecuteAsync(Delete, new { Visitors = visitors }, cancellation);
+        await connection.ExecuteAsync(Delete, new { Visitors = visitors, customerId }, cancellation);
         await _erased.RememberAsync(connection, visitors, cancellation);
         await transaction.CommitAsync(cancellation);
         return visitors;
@@ -172,6 +173,9 @@ internal sealed class VisitorStore
     private static string Histories(string wanted, string segments)
     {
         const string IsLiked = $"not {IsDisliked} and last_at > '-infinity'";
+        const string Objects = """
+            (select not granted from profiling_consents where visitor like 'c:%' and customer_id = substr(visitor, 3))
+            """;
         return $$"""
             select nextval('tickets');
             with histories as (
@@ -192,7 +196,7 @@ internal sealed class VisitorStore
                 group by visitor
             )
             select visitor,
-                   coalesce(products, '{}') as products,
+                   case when {{Objects}} then '{}' else coalesce(products, '{}') end as products,
                    coalesce(interests, '{}') as interests,
                    coalesce(bought, '{}') as bought,
                    coalesce(hidden, '{}') as hidden,

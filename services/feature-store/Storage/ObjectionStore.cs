@@ -1,0 +1,99 @@
+using System.Runtime.CompilerServices;
+using Ecom.Contracts.Customers;
+using Ecom.Features;
+using Ecom.ServiceDefaults.Messaging;
+using Ecom.ServiceDefaults.Privacy;
+using Ecom.ServiceDefaults.Storage;
+using Npgsql;
+
+namespace Ecom.FeatureStore.Storage;
+
+/// <summary>Keeps customers who object to profiling out of training data: table <c>profiling_consents</c>.</summary>
+internal sealed class ObjectionStore
+{
+    private const int MaxMessages = 256;
+
+    private readonly NpgsqlDataSource _database;
+    private readonly ErasedIds _erased;
+    private readonly MessageGroups<(string Customer, Consent Consent)> _groups;
+
+    public ObjectionStore(NpgsqlDataSource database, ErasedIds erased)
+    {
+        _database = database;
+        _erased = erased;
+        _groups = new(MaxMessages, WriteAsync);
+    }
+
+    /// <summary>Stores what a message says about profiling. Repeats and the order of messages do not matter.</summary>
+    public Task RecordAsync(CustomerIdentified message, CancellationToken cancellation) => Task.WhenAll(
+        message.Consents.Where(consent => consent.Purpose == "profiling")
+            .Select(consent => _groups.WriteAsync((message.CustomerId, consent), cancellation)));
+
+    /// <summary>The rows that belong neither to a customer who objects nor to one of their browsers.</summary>
+    public async IAsyncEnumerable<TRow> FilterAsync<TRow>(
+        IAsyncEnumerable<TRow> rows,
+        Func<TRow, (string? Customer, string? Browser)> ownerOf,
+        [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        var customers = await ReadExcludedAsync(EntityKind.Customer, cancellation);
+        var browsers = await ReadExcludedAsync(EntityKind.Visitor, cancellation);
+        await foreach (var row in rows.WithCancellation(cancellation))
+        {
+            var (customer, browser) = ownerOf(row);
+            if (customer is null ? browser is null || !browsers.Contains(browser) : !customers.Contains(customer))
+            {
+                yield return row;
+            }
+        }
+    }
+
+    /// <summary>The ids that get no training row. Other kinds are sums, or serve fraud prevention.</summary>
+    public async Task<HashSet<string>> ReadExcludedAsync(EntityKind kind, CancellationToken cancellation)
+    {
+        const string Customers = "select customer from profiling_consents where not granted";
+        const string Browsers = $"""
+            select distinct anonymous from shop_events where customer in ({Customers}) and anonymous is not null
+            """;
+        const string Sessions = $"""
+            select session from shop_events where customer in ({Customers}) and session is not null
+            union
+            select session from shop_events where customer is null and anonymous in ({Browsers}) and session is not null
+            """;
+
+        var sql = kind switch
+        {
+            EntityKind.Customer => Customers,
+            EntityKind.Visitor => Browsers,
+            EntityKind.Session => Sessions,
+            _ => null,
+        };
+        return sql is null ? [] : [.. await _database.QueryAsync<string>(sql, null, cancellation, timeoutSeconds: 0)];
+    }
+
+    private async Task WriteAsync(
+        IReadOnlyList<(string Customer, Consent Consent)> group, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into profiling_consents as c (customer, granted, at)
+            select distinct on (customer) * from unnest(@Customers, @Granted, @At) as stated (customer, granted, at)
+            order by customer, at desc, granted
+            on conflict (customer) do update set granted = excluded.granted, at = excluded.at
+            where excluded.at > c.at or (excluded.at = c.at and not excluded.granted)
+            """;
+
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await WriterLock.ShareAsync(connection, cancellation);
+        var ids = group.Select(row => row.Customer);
+        var gone = await _erased.FindAsync(connection, ids, cancellation);
+        var rows = group.Where(row => !gone.Contains(row.Customer)).ToArray();
+        var columns = new
+        {
+            Customers = Array.ConvertAll(rows, row => row.Customer),
+            Granted = Array.ConvertAll(rows, row => row.Consent.Granted),
+            At = Array.ConvertAll(rows, row => row.Consent.At.UtcDateTime),
+        };
+        await connection.ExecuteAsync(Sql, columns, cancellation);
+        await transaction.CommitAsync(cancellation);
+    }
+}
