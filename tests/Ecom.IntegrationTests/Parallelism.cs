@@ -72,15 +72,10 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
             IMessageBus messageBus, CancellationTokenSource cancellationTokenSource)
         {
             var summary = new RunSummary();
-            var alone = TestCases
+            var collections = TestCases
                 .GroupBy(test => test.TestMethod.TestClass.TestCollection, TestCollectionComparer.Instance)
-                .OrderBy(RankOf)
-                .ToLookup(collection => collection.Key.DisplayName == MeasuredAlone.Name);
-            await RunAsync(alone[false]);
-            await RunAsync(alone[true]);
-            return summary;
-
-            Task RunAsync(IEnumerable<IGrouping<ITestCollection, IXunitTestCase>> collections) => Parallel.ForEachAsync(
+                .OrderBy(RankOf);
+            await Parallel.ForEachAsync(
                 collections,
                 new ParallelOptions { MaxDegreeOfParallelism = ClassesAtOnce },
                 async (collection, _) =>
@@ -92,13 +87,7 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
                         summary.Aggregate(ran);
                     }
                 });
+            return summary;
         }
     }
-}
-
-/// <summary>For tests that measure speed: they run one after the other when all others are done.</summary>
-[CollectionDefinition(Name, DisableParallelization = true)]
-public sealed class MeasuredAlone
-{
-    public const string Name = "measured alone";
 }

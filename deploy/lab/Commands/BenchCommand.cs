@@ -23,6 +23,7 @@ internal static class BenchCommand
     {
         Shop(),
         Ingest(),
+        Replicas(),
         Freshness(),
         Features(),
         Serve(),
@@ -93,6 +94,21 @@ internal static class BenchCommand
                         },
                         context.Report,
                         cancellation)),
+            parsed.GetValue(json),
+            cancellation));
+        return command;
+    }
+
+    private static Command Replicas()
+    {
+        var seconds = Whole("--seconds", "How long events are sent in each of four runs.", 20, least: 1, most: 3_600);
+        var json = Json();
+        var command = new Command("replicas", "Throughput of two feature stores, compared with one.") { seconds, json };
+        command.SetAction((parsed, cancellation) => RunAsync(
+            [
+                context => new ReplicasBench(context.Client, context.Target, context.Instance).RunAsync(
+                    TimeSpan.FromSeconds(parsed.GetValue(seconds)), context.Report, cancellation),
+            ],
             parsed.GetValue(json),
             cancellation));
         return command;

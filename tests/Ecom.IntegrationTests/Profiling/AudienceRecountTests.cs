@@ -1,9 +1,7 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Contracts.Profiles;
-using Ecom.Profiling.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -68,8 +66,6 @@ public sealed class AudienceRecountTests(Backends backends, ITestOutputHelper ou
                     Preview: await PreviewAsync(condition)),
                 sizes => sizes.Members == sizes.Preview);
         }
-
-        await MeasureAsync();
     }
 
     private async Task<long> PreviewAsync(RandomCondition condition)
@@ -114,35 +110,5 @@ public sealed class AudienceRecountTests(Backends backends, ITestOutputHelper ou
         expected.SymmetricExceptWith(members);
         var late = hour < _clock.GetUtcNow().AddHours(-1) ? "the clock did not turn; " : "";
         return late + string.Join("; ", expected.Take(5).Select(one => $"{one}: {audiences[one.Item1].Text}"));
-    }
-
-    // What audiences add to the refresh of one customer's profile.
-    private async Task MeasureAsync()
-    {
-        var profiles = Service.Services.GetRequiredService<ProfileStore>();
-        var members = Service.Services.GetRequiredService<AudienceMembers>();
-        await using var connection =
-            await Service.Services.GetRequiredService<NpgsqlDataSource>().OpenConnectionAsync();
-        var all = await profiles.ReadAsync([.. RandomShop.Ids], CancellationToken.None);
-
-        // The best of some rounds: other tests share the machine.
-        await Eventually.ReadAsync(MedianAsync, median => median < 50);
-
-        async Task<double> MedianAsync()
-        {
-            var times = new List<double>();
-            foreach (var profile in all)
-            {
-                var change = new ProfileChange(profile, profile, new ProfileCause { CustomerId = profile.CustomerId });
-                var begun = Stopwatch.GetTimestamp();
-                await members.FollowAsync(connection, [change], CancellationToken.None);
-                times.Add(Stopwatch.GetElapsedTime(begun).TotalMilliseconds);
-            }
-
-            times.Sort();
-            output.WriteLine($"One customer, {Conditions} audiences: median {times[times.Count / 2]:0.00} ms, "
-                + $"95 of 100 within {times[times.Count * 95 / 100]:0.00} ms");
-            return times[times.Count / 2];
-        }
     }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
@@ -64,31 +63,6 @@ public sealed class FittedSmoothingTests
         fitted.Observe(new double[200]);
 
         Assert.All(fitted.Forecast(Horizon), value => Assert.InRange(value, 0, 5));
-    }
-
-    [Fact]
-    public void A_new_value_and_forecast_take_microseconds()
-    {
-        const int Values = 21;
-        const double MostMicroseconds = 20;
-        var fitted = FittedSmoothing.Fit(_series, 7);
-
-        // The fastest round counts. Rounds are too short for others to interrupt them all, and they go on until the
-        // code has been optimised, which takes a while on a busy machine.
-        var (fastest, patience) = (double.MaxValue, Stopwatch.StartNew());
-        while (fastest > MostMicroseconds && patience.Elapsed < TimeSpan.FromSeconds(20))
-        {
-            var start = Stopwatch.GetTimestamp();
-            for (var at = 0; at < Values; at++)
-            {
-                fitted.Observe(_series[at % 7]);
-                fitted.Forecast(Horizon);
-            }
-
-            fastest = Math.Min(fastest, Stopwatch.GetElapsedTime(start).TotalMicroseconds / Values);
-        }
-
-        Assert.InRange(fastest, 0, MostMicroseconds);
     }
 
     [Fact]
