@@ -1,12 +1,13 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
+using Ecom.Features;
 using Ecom.FeatureStore;
 using Ecom.FeatureStore.Storage;
-using Ecom.Features;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Online;
+using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 
@@ -19,7 +20,11 @@ namespace Ecom.IntegrationTests.FeatureStore;
 public sealed class FeatureStorePlanTests(Backends backends)
     : PlanTests(backends, "feature_store", builder => builder.AddFeatureStore())
 {
-    private static readonly DateTimeOffset _now = DateTimeOffset.UtcNow;
+    // A fixed date: plans depend on how full the partition of the current month is.
+    private static readonly DateTimeOffset _now = new(2026, 6, 15, 12, 0, 0, TimeSpan.Zero);
+    private static readonly string _at = $"timestamptz '{_now:O}'";
+
+    protected override TimeProvider Clock { get; } = new SetClock(_now);
 
     // A year of views, sign-ins, orders and payments. Each customer has a browser, a card and an address of their own.
     protected override string Fill => $$"""
@@ -28,21 +33,21 @@ public sealed class FeatureStorePlanTests(Backends backends)
             for back in 0..12 loop
                 execute format(
                     'create table shop_events_%s partition of shop_events for values from (%L) to (%L)',
-                    to_char(date_trunc('month', now(), 'UTC') - make_interval(months => back), 'YYYY_MM'),
-                    date_trunc('month', now(), 'UTC') - make_interval(months => back),
-                    date_trunc('month', now(), 'UTC') - make_interval(months => back - 1));
+                    to_char(date_trunc('month', {{_at}}, 'UTC') - make_interval(months => back), 'YYYY_MM'),
+                    date_trunc('month', {{_at}}, 'UTC') - make_interval(months => back),
+                    date_trunc('month', {{_at}}, 'UTC') - make_interval(months => back - 1));
             end loop;
         end $months$;
         insert into shop_events (id, line, message_id, kind, at, customer, anonymous, product, reference, session,
             device, ip, ip_network, card, amount, backfill)
         select gen_random_uuid(), 0, gen_random_uuid(),
                (array['ProductViewed', 'CustomerIdentified', 'OrderPlaced', 'PaymentAttempted'])[1 + i % 4],
-               now() - interval '500000 minutes' / {{Many}} * i, 'c' || i / 4, 'b' || i / 4, 'p' || i % 1000, 'r' || i,
-               's' || i / 4, 'd' || i / 4, 'i' || i / 4, 'n' || i / 100, 'k' || i / 4, 100, false
+               {{_at}} - interval '500000 minutes' / {{Many}} * i, 'c' || i / 4, 'b' || i / 4, 'p' || i % 1000,
+               'r' || i, 's' || i / 4, 'd' || i / 4, 'i' || i / 4, 'n' || i / 100, 'k' || i / 4, 100, false
         from generate_series(1, {{Many}}) i;
-        insert into identities select 'b' || i, 'c' || i, now() from generate_series(1, {{Many}}) i;
+        insert into identities select 'b' || i, 'c' || i, {{_at}} from generate_series(1, {{Many}}) i;
         insert into waiting_disputes
-        select gen_random_uuid(), gen_random_uuid(), 'w' || i, now(), false from generate_series(1, {{Many}}) i;
+        select gen_random_uuid(), gen_random_uuid(), 'w' || i, {{_at}}, false from generate_series(1, {{Many}}) i;
         insert into generations (generation, state, definitions)
         select i, case when i = {{Many}} then 'active' else 'dropped' end, '' from generate_series(1, {{Many}}) i;
         insert into log_fills (done) select true from generate_series(1, {{Many}});
@@ -116,10 +121,10 @@ public sealed class FeatureStorePlanTests(Backends backends)
     public async Task A_rebuild_gets_each_message_once_and_whole()
     {
         // Seven messages of 30 events over two months, behind all others; the fourth has none that is wanted.
-        await RunAsync("""
+        await RunAsync($$"""
             insert into shop_events (id, line, message_id, kind, at, backfill)
             select gen_random_uuid(), 0, ('ffffffff-ffff-ffff-ffff-00000000000' || m)::uuid,
-                   case m when 4 then 'OrderPlaced' else 'ProductViewed' end, now() - interval '2 days' * i, false
+                   case m when 4 then 'OrderPlaced' else 'ProductViewed' end, {{_at}} - interval '2 days' * i, false
             from generate_series(1, 30) i, generate_series(1, 7) m
             """);
         IAsyncEnumerable<RecordedMessage> After(Guid message, int page) => Get<EventHistory>()

@@ -4,6 +4,7 @@ using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Storage;
 using Ecom.IntegrationTests.Infrastructure;
+using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 
@@ -15,10 +16,13 @@ namespace Ecom.IntegrationTests.Forecasting;
 public sealed partial class ForecastingPlanTests(Backends backends)
     : PlanTests(backends, "forecasting", builder => builder.AddForecasting())
 {
-    private static readonly DateOnly _today = DateOnly.FromDateTime(DateTime.UtcNow);
+    private static readonly DateTimeOffset _now = DateTimeOffset.UtcNow;
+    private static readonly DateOnly _today = DateOnly.FromDateTime(_now.UtcDateTime);
 
     // The same day in SQL, also if midnight passes before the tables are filled.
     private static readonly string _day = $"date '{_today:yyyy-MM-dd}'";
+
+    protected override TimeProvider Clock { get; } = new SetClock(_now);
 
     // Each product sold today and in each of the last four quarters; of the purchase orders and proposals a few are
     // open. Five products have records of the last hundred days, all have older ones.

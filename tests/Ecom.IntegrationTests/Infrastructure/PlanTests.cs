@@ -50,6 +50,9 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     /// <summary>How the service itself connects.</summary>
     protected string ConnectionString => _service.Configuration.GetConnectionString("Postgres")!;
 
+    /// <summary>The service's clock.</summary>
+    protected virtual TimeProvider Clock => TimeProvider.System;
+
     /// <summary>SQL that fills the service's tables with <see cref="Many"/> rows each.</summary>
     protected abstract string Fill { get; }
 
@@ -73,7 +76,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
             ["Privacy:HashKey"] = Convert.ToBase64String(new byte[32]),
         });
         add(builder);
-        builder.Services.AddSingleton(Database);
+        builder.Services.AddSingleton(Database).AddSingleton(Clock);
         _service = builder.Build();
     }
 

@@ -12,21 +12,18 @@ namespace Ecom.IntegrationTests.Profiling;
 /// <summary>Who the customers are, and how they move between segments.</summary>
 public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(backends)
 {
-    private static readonly DateTimeOffset _today = TimeProvider.System.GetUtcNow();
-
-    // Midnight does not come while a test is at work.
-    protected override TimeProvider Clock { get; } = new SetClock(_today);
+    protected override TimeProvider Clock { get; } = new SetClock(Now);
 
     [Fact]
     public async Task Customers_move_between_segments_by_what_they_had_ordered_at_each_time()
     {
-        await PublishAsync(Order("a1", "ann", _today.AddDays(-50), pounds: 60));
-        await PublishAsync(Order("a2", "ann", _today.AddDays(-10), pounds: 60));
-        await PublishAsync(Order("b1", "bob", _today.AddDays(-50), pounds: 10));
-        await PublishAsync(Order("c1", "cara", _today.AddDays(-5), pounds: 900));
-        await PublishAsync(Order("d1", "dan", _today.AddDays(-50), pounds: 900));
-        await PublishAsync(Refund("r1", "d1", "dan", _today.AddDays(-1), pounds: 890));
-        await PublishAsync(Order("e1", "eve", _today.AddDays(-50), pounds: 900));
+        await PublishAsync(Order("a1", "ann", Now.AddDays(-50), pounds: 60));
+        await PublishAsync(Order("a2", "ann", Now.AddDays(-10), pounds: 60));
+        await PublishAsync(Order("b1", "bob", Now.AddDays(-50), pounds: 10));
+        await PublishAsync(Order("c1", "cara", Now.AddDays(-5), pounds: 900));
+        await PublishAsync(Order("d1", "dan", Now.AddDays(-50), pounds: 900));
+        await PublishAsync(Refund("r1", "d1", "dan", Now.AddDays(-1), pounds: 890));
+        await PublishAsync(Order("e1", "eve", Now.AddDays(-50), pounds: 900));
         await PublishAsync(Objection("eve"));
         using var client = Service.CreateClient("read");
         Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/v1/reports/movements")).StatusCode);
@@ -37,13 +34,13 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
 
         var moves = await client.GetFromJsonAsync<List<Move>>("/v1/reports/movements?days=30&periods=2") ?? [];
 
-        var (start, middle) = (_today.AddDays(-60), _today.AddDays(-30));
+        var (start, middle) = (Now.AddDays(-60), Now.AddDays(-30));
         Assert.Equal(
             [
                 new Move(start, middle, null, "Loyal", 3),
-                new Move(middle, _today, null, "Champions", 1),
-                new Move(middle, _today, "Loyal", "Loyal", 2),
-                new Move(middle, _today, "Loyal", "Champions", 1),
+                new Move(middle, Now, null, "Champions", 1),
+                new Move(middle, Now, "Loyal", "Loyal", 2),
+                new Move(middle, Now, "Loyal", "Champions", 1),
             ],
             moves);
         var sheet = await client.GetStringAsync("/v1/reports/movements?format=csv");
@@ -56,17 +53,17 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
     [Fact]
     public async Task Customers_are_counted_by_age_gender_place_orders_and_money()
     {
-        var year = _today.Year;
+        var year = Now.Year;
         await PublishAsync(Person("ann", "female", year - 30, "Brest"));
         await PublishAsync(Person("bea", "female", year - 34, "Brest"));
         await PublishAsync(Person("carl", "male", year - 70, "Lyon"));
         await PublishAsync(Person("dora", null, null, "Lyon"));
         await PublishAsync(Person("emma", "female", year - 31, "Brest"));
         await PublishAsync(Objection("emma"));
-        await PublishAsync(Order("a1", "ann", _today.AddDays(-9), pounds: 10));
-        await PublishAsync(Order("a2", "ann", _today.AddDays(-8), pounds: 20));
-        await PublishAsync(Order("c1", "carl", _today.AddDays(-7), pounds: 100));
-        await PublishAsync(Refund("r1", "c1", "carl", _today, pounds: 40));
+        await PublishAsync(Order("a1", "ann", Now.AddDays(-9), pounds: 10));
+        await PublishAsync(Order("a2", "ann", Now.AddDays(-8), pounds: 20));
+        await PublishAsync(Order("c1", "carl", Now.AddDays(-7), pounds: 100));
+        await PublishAsync(Refund("r1", "c1", "carl", Now, pounds: 40));
         await SettleAsync();
 
         Assert.Equal(
@@ -89,14 +86,14 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
     [Fact]
     public async Task What_a_shared_browser_bought_was_sold_once()
     {
-        await PublishAsync(Order("guest", null, _today.AddDays(-9), pounds: 700, browser: "tablet"));
-        await PublishAsync(Refund("part", "guest", null, _today.AddDays(-8), pounds: 100, browser: "tablet"));
+        await PublishAsync(Order("guest", null, Now.AddDays(-9), pounds: 700, browser: "tablet"));
+        await PublishAsync(Refund("part", "guest", null, Now.AddDays(-8), pounds: 100, browser: "tablet"));
         foreach (var customer in new[] { "ann", "bob" })
         {
             await PublishAsync(Person(customer, null, null, "Brest") with { AnonymousId = "tablet" });
         }
 
-        await PublishAsync(Order("own", "bob", _today.AddDays(-7), pounds: 10));
+        await PublishAsync(Order("own", "bob", Now.AddDays(-7), pounds: 10));
         await ReadProfileAsync("ann", profile => profile is { Orders: 1, Refunded: 10_000 });
         await ReadProfileAsync("bob", profile => profile is { Orders: 2, Refunded: 10_000 });
         await SettleAsync();
@@ -114,11 +111,11 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
     }
 
     private static CustomerIdentified Person(string customer, string? gender, int? birthYear, string city) =>
-        Identified(customer, "FR", _today.AddDays(-1)) with { Gender = gender, BirthYear = birthYear, City = city };
+        Identified(customer, "FR", Now.AddDays(-1)) with { Gender = gender, BirthYear = birthYear, City = city };
 
-    private static CustomerIdentified Objection(string customer) => Identified(customer, null, _today) with
+    private static CustomerIdentified Objection(string customer) => Identified(customer, null, Now) with
     {
-        Consents = [new Consent { Purpose = "profiling", Granted = false, At = _today }],
+        Consents = [new Consent { Purpose = "profiling", Granted = false, At = Now }],
     };
 
     private sealed record Move(DateTimeOffset Start, DateTimeOffset End, string? From, string To, int Customers);

@@ -9,14 +9,11 @@ namespace Ecom.IntegrationTests.Profiling;
 
 public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
 {
-    private static readonly DateTimeOffset _today = TimeProvider.System.GetUtcNow();
-
-    // Midnight and the end of the month do not come while a test is at work.
-    protected override TimeProvider Clock { get; } = new SetClock(_today);
+    protected override TimeProvider Clock { get; } = new SetClock(Now);
 
     // The middle of a month, so that no time zone moves it to another one.
     private static DateTimeOffset MonthsAgo(int months) =>
-        new DateTimeOffset(_today.Year, _today.Month, 15, 12, 0, 0, TimeSpan.Zero).AddMonths(-months);
+        new DateTimeOffset(Now.Year, Now.Month, 15, 12, 0, 0, TimeSpan.Zero).AddMonths(-months);
 
     [Fact]
     public async Task Cohorts_and_the_grid_tell_who_came_back()
@@ -36,19 +33,18 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
         Assert.Equal(
             [(3, 0, 2, 3, 2_500), (3, 2, 1, 1, 4_000), (1, 0, 1, 1, 700)],
             (await ReadAsync<List<CohortRow>>("cohorts")).Select(row => (
-                ((_today.Year - row.Cohort.Year) * 12) + _today.Month - row.Cohort.Month,
+                ((Now.Year - row.Cohort.Year) * 12) + Now.Month - row.Cohort.Month,
                 row.After, row.Customers, row.Orders, row.Spent)));
         Assert.Single(await ReadAsync<List<CohortRow>>("cohorts?periods=2"));
 
         var grid = await ReadAsync<Grid>("recency-frequency");
-        var row = (_today - MonthsAgo(1)).TotalDays < 30 ? 0 : 1;
         Assert.Equal(["1", "2", "3 to 4", "5 to 9", "10 or more"], grid.Frequencies);
-        Assert.Contains(new Cell(row, 2, 1, 6_000), grid.Cells);
-        Assert.Contains(new Cell(row, 0, 1, 700), grid.Cells);
+        Assert.Contains(new Cell(1, 2, 1, 6_000), grid.Cells);
+        Assert.Contains(new Cell(1, 0, 1, 700), grid.Cells);
         Assert.Equal(3, grid.Cells.Sum(cell => cell.Customers));
 
         var value = Assert.Single(await ReadAsync<List<Value>>("segments"));
-        Assert.Equal(new Value(null, 3, 5, 7_200, MonthsAgo(3) < _today.AddDays(-90) ? 4_700 : 7_200), value);
+        Assert.Equal(new Value(null, 3, 5, 7_200, 4_700), value);
 
         using var client = Service.CreateClient("read");
         var sheet = await client.GetStringAsync("/v1/reports/cohorts?format=csv");
@@ -66,13 +62,13 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
         for (var number = 0; number < 60; number++)
         {
             var (customer, product) = ($"c{number}", number % 2 == 0 ? "gift" : "tea");
-            var first = _today.AddDays(-200);
+            var first = Now.AddDays(-200);
             await PublishAsync(Order($"first-{number}", customer, first, products: [product, "bag"]));
             var isBack = product == "gift" ? number < 48 : number < 12;
             await PublishAsync(Order($"next-{number}", customer, first.AddDays(isBack ? 20 : 40)));
         }
 
-        await PublishAsync(Order("new", "late", _today.AddDays(-2), products: ["gift"]));
+        await PublishAsync(Order("new", "late", Now.AddDays(-2), products: ["gift"]));
         await Eventually.BeTrueAsync(async () => await CountAsync("orders") == 121);
 
         var answer = await ReadAsync<SecondOrders>("second-order?days=30&fewest=10");
