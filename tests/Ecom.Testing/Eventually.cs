@@ -43,11 +43,15 @@ public static class Eventually
             }
 
             // Reads cost processor time, which whatever is awaited needs: the longer it takes, the fewer of them.
-            await Task.Delay(TimeSpan.FromMilliseconds(Math.Clamp(watch.ElapsedMilliseconds / 6, 30, 300)));
+            var interval = Math.Clamp(watch.ElapsedMilliseconds / 6, 30, 300);
+            await Task.Delay(TimeSpan.FromMilliseconds(interval), TimeProvider.System);
         }
     }
 
     /// <summary>Waits until the condition holds; fails when the time is over.</summary>
     public static Task BeTrueAsync(Func<Task<bool>> condition, int seconds = Patience) =>
         ReadAsync(condition, holds => holds, seconds);
+
+    /// <summary>Waits until a condition in memory holds; fails when the time is over.</summary>
+    public static Task BeTrueAsync(Func<bool> condition) => BeTrueAsync(() => Task.FromResult(condition()));
 }

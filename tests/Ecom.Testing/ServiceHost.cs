@@ -35,6 +35,9 @@ public sealed class ServiceHost : IAsyncDisposable
     /// <summary>The service's container.</summary>
     public IServiceProvider Services => _app.Services;
 
+    /// <summary>The service's own log entries, and the warnings of its libraries.</summary>
+    public ServiceLog Log => Services.GetServices<ILoggerProvider>().OfType<ServiceLog>().Single();
+
     /// <summary>The clear key of a scope, for example "test-ingest".</summary>
     public static string KeyOf(string scope) => $"test-{scope}";
 
@@ -69,6 +72,7 @@ public sealed class ServiceHost : IAsyncDisposable
         builder.Logging.SetMinimumLevel(LogLevel.Warning);
         builder.Services.ConfigureOpenTelemetryMeterProvider(metrics => metrics.AddView(KeepSmall));
         add(builder);
+        builder.Logging.AddProvider(new ServiceLog()).AddFilter<ServiceLog>("Ecom", LogLevel.Information);
         var app = builder.Build();
         map(app);
         await app.StartAsync();

@@ -20,6 +20,9 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
     /// <summary>A sentence that says what is stale, without the cause; null if the last read worked.</summary>
     public string? Trouble => _outage.IsOngoing ? $"Cannot read {what}." : null;
 
+    /// <summary>Completed reads, including those that failed.</summary>
+    internal long Cycles { get; private set; }
+
     /// <summary>
     /// Holds the service's start until the first read, so that no answer is made from empty state. If that read fails
     /// or takes more than ten seconds, the service starts without it.
@@ -63,6 +66,7 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
                 }
             }
 
+            Cycles++;
             _tried.TrySetResult();
         }
         while (await ticks.WaitAsync(stoppingToken));

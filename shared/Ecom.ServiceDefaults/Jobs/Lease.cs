@@ -30,7 +30,7 @@ public sealed class Lease : IAsyncDisposable
     internal bool IsHeld => !_lost.IsCancellationRequested && Left > TimeSpan.Zero;
 
     // The last sixth is for the work to stop before another replica may begin.
-    private TimeSpan Left => (Duration * 5 / 6) - Stopwatch.GetElapsedTime(Volatile.Read(ref _askedAt));
+    internal TimeSpan Left => (Duration * 5 / 6) - Stopwatch.GetElapsedTime(Volatile.Read(ref _askedAt));
 
     /// <summary>Gives the lease back.</summary>
     public async ValueTask DisposeAsync()

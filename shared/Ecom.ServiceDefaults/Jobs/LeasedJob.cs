@@ -36,6 +36,9 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     /// <summary>The longest wait after a failure: a short outage must not cost an hourly job its turn.</summary>
     internal TimeSpan RetryAfter { get; init; } = TimeSpan.FromMinutes(2);
 
+    /// <summary>Completed cycles, including those that failed or found the lease taken.</summary>
+    internal long Cycles { get; private set; }
+
     /// <summary>A sentence that names the job, without the cause; null if its last look here did not fail.</summary>
     /// <remarks>A look may last for months: one that has lasted a while counts as working.</remarks>
     internal string? Trouble =>
@@ -78,6 +81,8 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
                     Report(error);
                 }
             }
+
+            Cycles++;
         }
         while (await WaitAsync(ticks, stoppingToken));
 

@@ -44,9 +44,12 @@ public sealed class OwnTelemetryTests(Backends backends) : IClassFixture<Backend
         await ops.GetFromJsonAsync<JsonElement>("/v1/traces?orderId=any");
 
         await Eventually.BeTrueAsync(async () => (await RequestsAsync(database, address)).Count > 0);
-        await Task.Delay(TimeSpan.FromSeconds(1));
 
-        Assert.Equal(["GET /v1/traces"], await RequestsAsync(database, address));
+        // The spans of the first export, if it had any, arrive before those of a later request.
+        await ops.GetFromJsonAsync<JsonElement>("/v1/traces?orderId=sentinel");
+        var requests = await Eventually.ReadAsync(() => RequestsAsync(database, address), names => names.Count > 1);
+
+        Assert.Equal(["GET /v1/traces", "GET /v1/traces"], requests);
 
         // Other tests of the process fill tables of spans by hand, in databases of their own.
         const string Statements = "select name from spans where attributes ->> 'db.namespace' = current_database()";

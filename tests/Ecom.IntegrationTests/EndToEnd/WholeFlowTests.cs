@@ -61,7 +61,7 @@ public sealed class WholeFlowTests(Backends backends) : IClassFixture<Backends>,
         Assert.Equal(3, answer["accepted"]!.GetValue<int>());
 
         // Nobody has a queue yet: everything waits in the outbox, and nothing of it is lost.
-        await Task.Delay(TimeSpan.FromSeconds(2));
+        await ingestion.Log.WaitAsync("Publishing waits until queue");
         Assert.Equal(3, await OutboxRowsAsync(ingestion));
 
         var features = await StartAsync("feature_store", b => b.AddFeatureStore(), app => app.MapFeatureStore());

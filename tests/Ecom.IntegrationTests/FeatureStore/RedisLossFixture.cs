@@ -96,7 +96,6 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
             // Every message comes twice.
             await bus.Publish(message, publish => publish.MessageId = id);
             await bus.Publish(message, publish => publish.MessageId = id);
-            await Task.Delay(10);
         }
     }
 

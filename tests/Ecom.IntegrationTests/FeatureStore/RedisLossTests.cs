@@ -115,10 +115,10 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         // The repair may follow the notice of the loss within milliseconds: it waits until that was seen.
         var paused = await PausedJob.BeginAsync(Store, "rebuild");
         await _redis.KillAsync();
-        var under_way = PublishAsync(40);
-        await Task.Delay(3_000);
+        Store.Log.Clear();
+        await PublishAsync(40);
+        await Store.Log.WaitAsync("R-RETRY");
         await _redis.StartAsync();
-        await under_way;
 
         await Eventually.BeTrueAsync(IsDegradedAsync);
         await paused.EndAsync();
@@ -290,21 +290,24 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         var message = new InteractionsRecorded { Interactions = [ShopMessages.Viewed(Now, "late", "p")] };
         var bus = Store.Services.GetRequiredService<IBus>();
         var id = Guid.NewGuid();
+        var consumed = new ConsumedMessages();
+        using var observer = bus.ConnectConsumeObserver(consumed);
+        consumed.Expect(id);
         await bus.Publish(message, publish => publish.MessageId = id);
-        // Redis has it a moment before the inbox.
-        await Eventually.BeTrueAsync(async () => await CountEventsAsync() == 1);
+        await consumed.WaitAsync();
         await using (var redis = await ConnectAsync())
         {
             await redis.GetDatabase().KeyDeleteAsync("feature-store:g1:{customer:late}:applied");
         }
 
+        consumed.Expect(id);
         await bus.Publish(message, publish => publish.MessageId = id);
         await bus.Publish(
             new InteractionsRecorded { Interactions = [ShopMessages.Viewed(Now, "late", "p")] },
             publish => publish.MessageId = Guid.NewGuid());
 
         await Eventually.BeTrueAsync(async () => await CountEventsAsync() == 2);
-        await Task.Delay(1_000);
+        await consumed.WaitAsync();
         Assert.Equal(2, await Eventually.ReadAsync(ViewsAsync, views => views is not null));
     }
 

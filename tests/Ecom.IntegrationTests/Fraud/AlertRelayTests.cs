@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using Dapper;
 using Ecom.Fraud;
+using Ecom.Fraud.Jobs;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -56,7 +57,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
                 (await client.PostAsJsonAsync("/v1/assess", payment)).EnsureSuccessStatusCode();
             }
 
-            await Task.Delay(1_500);
+            await JobCycle.WaitAsync<AlertRelay>(second);
             Assert.Empty(await team.ReadAsync(second));
         }
 

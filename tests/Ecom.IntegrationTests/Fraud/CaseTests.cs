@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.Testing;
 using Npgsql;
 using Xunit;
 
@@ -203,9 +204,12 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
         var all = await ReadAsync(
             _client, null, $"?after=0&{Kinds}", seen => PaymentOf(seen[^1]) == "sse-3", timeout.Token);
         var last = all[^1].Id;
-        var reading = ReadAsync(_other, last, $"?{Kinds}", seen => seen.Count == 2, timeout.Token);
-        await Task.Delay(300, timeout.Token);
+
+        // One event is stored before the stream resumes, and one arrives while it is open.
         await AssessAsync("sse", 4);
+        var received = 0;
+        var reading = ReadAsync(_other, last, $"?{Kinds}", seen => (received = seen.Count) == 2, timeout.Token);
+        await Eventually.BeTrueAsync(() => received > 0);
         await AssessAsync("sse", 5);
         var next = await reading;
 
@@ -281,7 +285,7 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
             await using var transaction = await connection.BeginTransactionAsync();
             await hold(connection);
             work = [.. waiting.Select(one => one())];
-            await Task.Delay(1_000);
+            await BlockedSessions.WaitAsync(connection, work.Length);
             Assert.All(work, one => Assert.False(one.IsCompleted));
             await meanwhile();
         }

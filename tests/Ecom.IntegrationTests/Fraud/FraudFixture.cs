@@ -23,8 +23,7 @@ public class FraudFixture : IAsyncLifetime
         ["Fraud:Rules:device_ring:When"] = "device_customers_7d_with_this >= 3",
         ["Fraud:Rules:device_crowd:Weight"] = "0.9",
         ["Fraud:Rules:device_crowd:Action"] = "Block",
-        ["Fraud:Rules:dear_at_night:Weight"] = "0.1",
-        ["Fraud:Rules:dear_at_night:Action"] = "Score",
+        ["Fraud:Rules:dear_at_night:Enabled"] = "false",
     };
 
     // Most tests are about alerts of single keys, which campaigns would gather.
@@ -108,6 +107,7 @@ public sealed class RingFixture : FraudFixture
         ["Fraud:Rules:dear:When"] = $"amount >= {Dear}",
         ["Fraud:Rules:dear:Weight"] = "0.6",
         ["Fraud:Rules:dear:Text"] = "Dear.",
+        ["Fraud:Rules:dear_at_night:Enabled"] = "false",
         ["Fraud:Rules:ring_growth:Enabled"] = "false",
         ["Fraud:Rules:ring_growth_7d:Enabled"] = "false",
         ["Fraud:Rules:ring_farm:Enabled"] = "false",

@@ -14,6 +14,7 @@ using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
+using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -34,8 +35,8 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     [Fact]
     public async Task Amounts_that_nobody_configured_follow_the_shops_currency()
     {
-        await SellInAsync("SEK", "amount >= 200000 ", reviewCost: 3_000);
-        await SellInAsync("GBP", "amount >= 20000 ", reviewCost: 300);
+        await SellInAsync("SEK", "amount >= 300000 ", reviewCost: 3_000);
+        await SellInAsync("GBP", "amount >= 30000 ", reviewCost: 300);
 
         async Task SellInAsync(string currency, string condition, long reviewCost)
         {
@@ -47,7 +48,7 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
             await Eventually.BeTrueAsync(async () =>
             {
                 var rules = (await _client.GetFromJsonAsync<RulesResponse>("/v1/rules", _json))!.Rules;
-                return rules.Single(rule => rule.Code == "dear_at_night")
+                return rules.Single(rule => rule.Code == "dear_goods_elsewhere")
                     .Rule.When.StartsWith(condition, StringComparison.Ordinal);
             });
             var models = fixture.Second.Services.GetRequiredService<CurrentModels>();
@@ -59,13 +60,23 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     public async Task A_ring_alerts_by_its_third_account_once_on_the_exchange_even_if_redelivered()
     {
         var ring = await SendRingAsync("ring", backfill: false);
-        await fixture.PublishAsync(ring[2].EventId, ring[2]);
-        await fixture.PublishAsync(ring[2].EventId, ring[2]);
+        var consumed = new ConsumedMessages();
+        using var first = fixture.First.Services.GetRequiredService<IBus>().ConnectConsumeObserver(consumed);
+        using var second = fixture.Second.Services.GetRequiredService<IBus>().ConnectConsumeObserver(consumed);
+        for (var i = 0; i < 2; i++)
+        {
+            consumed.Expect(ring[2].EventId);
+            await fixture.PublishAsync(ring[2].EventId, ring[2]);
+        }
+
+        await consumed.WaitAsync();
+        await using var database = new NpgsqlConnection(fixture.Database.ConnectionString);
+        await Eventually.BeTrueAsync(() => database.ExecuteScalarAsync<bool>(
+            "select count(*) = 0 from alert_events where routing_key is not null and published_at is null"));
 
         // Three cards on a device, then four and five: another leading reason, another alert, which the fifth joins.
         var ids = new[] { ring[2], ring[3], ring[3] }.Select(payment => PaymentIds.Alert(payment.PaymentId)).ToArray();
         await Eventually.ReadAsync(async () => (await AlertsOfAsync("ring")).Count, count => count == ids.Length);
-        await Task.Delay(500);
         var alerts = await AlertsOfAsync("ring");
 
         Assert.Equal(ids, alerts.Select(alert => alert.AlertId));

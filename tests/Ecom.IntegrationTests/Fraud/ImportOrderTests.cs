@@ -111,8 +111,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
         await PublishAsync([Payment("lost", "lost", -30)]);
         await AgeAsync(hours: 2, "true");
 
-        // Time for three looks of the job.
-        await Task.Delay(TimeSpan.FromSeconds(1.5));
+        await JobCycle.WaitAsync<ImportJob>(fixture.First, fixture.Second);
         await QueryAsync<int>("update generations set lost_at = null; select 1");
         await WaitUntilAsync(waiting: 0);
 

@@ -7,6 +7,7 @@ using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Endpoints;
+using Ecom.Fraud.Jobs;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Storage;
@@ -210,7 +211,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             Fraud = true,
             KnownAt = Payment("wait", 0).AttemptedAt.AddHours(1),
         }));
-        await Task.Delay(1_500);
+        await JobCycle.WaitAsync<LabelJob>(fixture.First, fixture.Second);
         Assert.Equal(
             1, await ScalarAsync("select count(*) from labels where payment_id = 'wait-0' and counted is null"));
 

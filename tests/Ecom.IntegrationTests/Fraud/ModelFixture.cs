@@ -25,6 +25,7 @@ public sealed class ModelFixture : IAsyncLifetime
     private readonly ConcurrentDictionary<int, byte[]> _artefacts = [];
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-models").FullName;
     private readonly ConcurrentQueue<object> _heard = [];
+    private readonly Sentinel _sentinel = new();
     private WebApplication _training = null!;
     private int _challenger;
     private LentVirtualHost _broker = null!;
@@ -57,6 +58,7 @@ public sealed class ModelFixture : IAsyncLifetime
         Second = await ServiceHost.StartAsync(app => app.AddFraud(), app => app.MapFraud(), configuration);
         var ear = First.Services.GetRequiredService<IBus>().ConnectReceiveEndpoint("test-ear", endpoint =>
         {
+            _sentinel.AddTo(endpoint);
             Hear<PaymentScored>(endpoint);
             Hear<TrainModel>(endpoint);
             Hear<ModelOutcomesMeasured>(endpoint);
@@ -115,11 +117,11 @@ public sealed class ModelFixture : IAsyncLifetime
         });
     }
 
-    /// <summary>Waits for the one message that fits, and a moment more for a second one.</summary>
+    /// <summary>Waits for a matching message, and asserts that no second one is on its way.</summary>
     internal async Task<T> HearAsync<T>(Func<T, bool> fits)
     {
         await Eventually.BeTrueAsync(() => Task.FromResult(_heard.OfType<T>().Any(fits)));
-        await Task.Delay(300);
+        await _sentinel.WaitAsync(First);
         return Assert.Single(_heard.OfType<T>(), message => fits(message));
     }
 

@@ -6,6 +6,7 @@ using Ecom.Algorithms.Fraud;
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Models;
+using Ecom.Fraud.Jobs;
 using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Keys;
@@ -162,7 +163,8 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
         await FallbackAsync("Not before Monday.");
         Assert.Equal(HttpStatusCode.NoContent, await PostAsync("resume", 501, "The change is meant."));
         await FallbackAsync(null);
-        await Task.Delay(1_500);
+        await JobCycle.WaitAsync<ModelJob>(fixture.First, fixture.Second);
+        await JobCycle.WaitAsync<CurrentModels>(fixture.First);
         Assert.Null(Models(fixture.First).Fallback);
     }
 
@@ -192,7 +194,7 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
         await fixture.PromoteAsync(602, model: null, TimeProvider.System.GetUtcNow());
         await Eventually.BeTrueAsync(async () => await ScalarAsync(
             "select version from model_roles where role = 'champion'") == 602);
-        await Task.Delay(1_500);
+        await JobCycle.WaitAsync<CurrentModels>(fixture.First);
 
         Assert.Equal(601, (await DecideAsync("lost-1", Suspicious)).Opinion!.Version);
 
@@ -203,7 +205,7 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
         await fixture.PromoteAsync(604, model: null, TimeProvider.System.GetUtcNow());
         await Eventually.BeTrueAsync(async () => await ScalarAsync(
             "select version from model_roles where role = 'champion'") == 604);
-        await Task.Delay(1_500);
+        await JobCycle.WaitAsync<CurrentModels>(fixture.First);
         Assert.Equal("Wrong.", (await DecideAsync("lost-2", Suspicious)).Fallback);
         var models = await _client.GetFromJsonAsync<JsonElement>("/v1/models");
         Assert.Equal(JsonValueKind.Null, models.GetProperty("champion").GetProperty("learntTo").ValueKind);

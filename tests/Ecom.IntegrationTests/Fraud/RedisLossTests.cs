@@ -159,12 +159,13 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await RememberAsync();
         using var begun = await _client.PostAsync("/v1/generations?verify=1000", null);
         begun.EnsureSuccessStatusCode();
-        var payments = Enumerable.Range(0, 30).Select(async i =>
+        var sent = 0;
+        await Eventually.BeTrueAsync(async () =>
         {
-            await Task.Delay(200 * i);
-            return await AssessAsync($"during-{i}", $"c{i % 3}", $"d{i % 3}", succeeded: i % 2 == 0);
+            var i = sent++;
+            Assert.False((await AssessAsync($"during-{i}", $"c{i % 3}", $"d{i % 3}", succeeded: i % 2 == 0)).Degraded);
+            return Active.Number > 1;
         });
-        Assert.All(await Task.WhenAll(payments), decision => Assert.False(decision.Degraded));
 
         var generation = await ActiveAsync(after: 1);
 

@@ -287,25 +287,13 @@ public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFix
         await impatience.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         await Eventually.BeTrueAsync(async () => await WaitersAsync(source) == 0);
-        var next = PostUntilFreeAsync();
-        await Eventually.BeTrueAsync(async () => await WaitersAsync(source) == 1);
-        await held.RollbackAsync();
-        Assert.Equal(HttpStatusCode.OK, await next);
 
         // The database lets go of the first a moment before the service does.
-        async Task<HttpStatusCode> PostUntilFreeAsync()
-        {
-            while (true)
-            {
-                using var answer = await _author.PostAsJsonAsync(path, year);
-                if (answer.StatusCode != HttpStatusCode.Conflict)
-                {
-                    return answer.StatusCode;
-                }
-
-                await Task.Delay(20);
-            }
-        }
+        var next = Eventually.ReadAsync(
+            () => _author.PostAsJsonAsync(path, year), response => response.StatusCode != HttpStatusCode.Conflict);
+        await Eventually.BeTrueAsync(async () => await WaitersAsync(source) == 1);
+        await held.RollbackAsync();
+        Assert.Equal(HttpStatusCode.OK, (await next).StatusCode);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using System.Text.Json;
 using Dapper;
 using Ecom.Fraud.Jobs;
 using Ecom.IntegrationTests.Messaging;
@@ -59,10 +60,14 @@ public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<Fr
         }
 
         await Eventually.BeTrueAsync(async () => await WaitingAsync() == 0);
-        await Eventually.ReadAsync(() => channel.MessageCountAsync(AlertConsumer.Queue), count => count == 0);
-        await Task.Delay(300);
+        var sentinel = JsonSerializer.SerializeToUtf8Bytes(
+            new { alertId = Guid.NewGuid(), version = 1, paymentId = "last" });
+        await channel.BasicPublishAsync(
+            "", AlertConsumer.Queue, mandatory: true, new BasicProperties { Type = "Sentinel" }, sentinel);
+        await Eventually.BeTrueAsync(() => CountOf(handled) > 3);
         Assert.Equal(
-            ["FraudAlertRaised 1 s-3", "FraudAlertRaised 1 s-4", "FraudAlertUpdated 2 s-5"], handled.Order());
+            ["FraudAlertRaised 1 s-3", "FraudAlertRaised 1 s-4", "FraudAlertUpdated 2 s-5", "Sentinel 1 last"],
+            handled.Order());
         await GivenBack.OftenAsync(channel, AlertRelay.DeadQueue);
         var dead = await Eventually.ReadAsync(
             () => channel.BasicGetAsync(AlertRelay.DeadQueue, autoAck: true), got => got is not null);

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
@@ -73,15 +72,11 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         var (ok, secret) = await SubscribeAsync("ok");
         var (fails, _) = await SubscribeAsync("fails");
         var (hangs, _) = await SubscribeAsync("hangs");
-        var begun = Stopwatch.GetTimestamp();
         await AttackAsync("one");
 
         var first = await Eventually.ReadAsync(
             () => Task.FromResult(_received.FirstOrDefault(one => one.Path == "ok")), one => one is not null);
 
-        // While the other is still waited for, which takes ten seconds.
-        var hanging = await DeliveryAsync(hangs);
-        Assert.True(hanging?["lastError"] is null || Stopwatch.GetElapsedTime(begun) > TimeSpan.FromSeconds(10));
         Assert.Equal(
             first!.Signature,
             WebhookSignature.Of([secret], DateTimeOffset.FromUnixTimeSeconds(SecondsOf(first)), first.Body));
@@ -99,6 +94,9 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         Assert.Equal((500, "Answered 500."), ((int)dead["lastStatus"]!, (string)dead["lastError"]!));
         var hung = await Eventually.ReadAsync(() => DeliveryAsync(hangs), one => one?["lastError"] is not null);
         Assert.Contains("within 10 seconds", (string)hung!["lastError"]!, StringComparison.Ordinal);
+
+        // Had the others waited for the one that hangs, it would have been tried as often as they were.
+        Assert.InRange((int)hung["attempts"]!, 1, 9);
 
         _isFailing = false;
         var replay = await _client.PostAsJsonAsync($"/v1/webhooks/{fails}/replay", new { from = 1 });
@@ -180,7 +178,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         await StateAsync(webhook, "delivered", 1);
 
         _clock.Now += TimeSpan.FromDays(29);
-        await Task.Delay(TimeSpan.FromSeconds(1));
+        await _fraud.Services.GetRequiredService<DeliveryStore>().PruneSomeAsync(default);
         Assert.NotNull(await DeliveryAsync(webhook));
 
         // The clock goes on, by less than a day in all: a pruning that ends only now puts the next off by an hour.

@@ -28,13 +28,15 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
     {
         var addresses = await StartAsync();
         await RunAsync(addresses, "create table kept as select 1 as id");
-        await using (var redis = await ConnectionMultiplexer.ConnectAsync(addresses.Redis + Patience))
+        await using (var redis = await ConnectionMultiplexer.ConnectAsync(
+            $"{addresses.Redis}{Patience},allowAdmin=true"))
         {
             await redis.GetDatabase().StringSetAsync("kept", "yes");
+            await Eventually.ReadAsync(
+                () => redis.GetServers()[0].InfoRawAsync("persistence"),
+                info => info!.Contains("aof_buffer_length:0", StringComparison.Ordinal));
         }
 
-        // Redis writes its file every second.
-        await Task.Delay(TimeSpan.FromSeconds(1.5));
         await KillAllAsync();
         await LeaveTracesOfOtherCrashesAsync();
 

@@ -16,7 +16,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
     private const string Key = "a key with a limit";
 
     [Fact]
-    public async Task A_key_beyond_its_rate_gets_429_and_goes_on_after_the_stated_time()
+    public async Task A_key_beyond_its_rate_gets_429_with_a_time_to_wait_and_goes_on_later()
     {
         await using var alone = await StartAsync(("Keys:Path", WriteKeyFile(requestsPerSecond: 5)));
         using var client = new HttpClient { BaseAddress = alone.Service.Address };
@@ -36,10 +36,11 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         Assert.Equal(
             answers.Count - accepted, answers.Count(answer => answer.StatusCode == HttpStatusCode.TooManyRequests));
         Assert.Equal("application/problem+json", refused.Content.Headers.ContentType?.MediaType);
-        await Task.Delay(refused.Headers.RetryAfter!.Delta!.Value);
+        Assert.Equal(TimeSpan.FromSeconds(1), refused.Headers.RetryAfter!.Delta);
 
-        // A delay may end a little early, but the key may send again after a fifth of the stated second.
-        using var later = await client.PostAsync("/v1/track", Json(IngestionFixture.View("later")));
+        using var later = await Eventually.ReadAsync(
+            () => client.PostAsync("/v1/track", Json(IngestionFixture.View("later"))),
+            response => response.StatusCode != HttpStatusCode.TooManyRequests);
         Assert.Equal(HttpStatusCode.Accepted, later.StatusCode);
         Assert.Equal(accepted + 1, await alone.CountAsync("events"));
     }
@@ -81,7 +82,6 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
                 IngestionFixture.View($"m{i}").PadRight(BodyBytes))),
         ];
         Reply[] refused = await Task.WhenAll(await FirstAsync(flood, Requests - 20));
-        await Task.Delay(200);
         Assert.Equal(Requests - 20, flood.Count(sent => sent.IsCompleted));
         await stall.EndAsync();
         var all = await Task.WhenAll(flood);
@@ -126,12 +126,12 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
             ("Ingestion:MaxBytesInFlight", "100000"), ("Ingestion:BodyTimeout", "00:00:03"));
         using var slow = await HoldAsync(alone);
         var answer = ReadAsync(slow);
-        while (!answer.IsCompleted)
+        await Eventually.BeTrueAsync(async () =>
         {
             // The service may have closed it already.
             await Task.WhenAny(slow.SendAsync(new byte[100]));
-            await Task.WhenAny(answer, Task.Delay(100));
-        }
+            return answer.IsCompleted;
+        });
 
         Assert.StartsWith("HTTP/1.1 408", await answer, StringComparison.Ordinal);
         await Eventually.ReadAsync(

@@ -65,12 +65,13 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
         await IngestionFixture.SendAsync(service, "/v1/track", IngestionFixture.View("before"));
         await Eventually.BeTrueAsync(() => Task.FromResult(received.Count == 1));
         await bus.StopAsync();
+        service.Log.Clear();
         await DeleteQueueAsync(broker.Address, _queue);
         await broker.StopAsync();
 
         await IngestionFixture.SendAsync(service, "/v1/track", IngestionFixture.View("away"));
         await broker.StartAsync();
-        await Task.Delay(TimeSpan.FromSeconds(8));
+        await service.Log.WaitAsync("Publishing waits until queue");
         bus = await SubscribeAsync(broker.Address, received);
 
         await Eventually.ReadAsync(() => Task.FromResult(received.Count), count => count == 2);
@@ -98,7 +99,9 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
             Assert.Equal("accepted", during.StatusOf(0));
         }
 
-        await Task.Delay(2_000);
+        // The relay has claimed rows, and waits for the broker to confirm them.
+        await using var claimed = database.CreateCommand("select exists (select from outbox where xmax <> '0')");
+        await Eventually.BeTrueAsync(async () => await claimed.ExecuteScalarAsync() is true);
         Assert.Single(received);
         await broker.AlarmAsync(isOn: false);
 
@@ -170,11 +173,11 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
         var database = await ingestion.CreateDatabaseAsync();
         await using var service = await ingestion.StartOnAsync(database);
 
-        // The first may be found by the look at the start. The relay looks again by itself only after 30 seconds.
+        // The first may be found by the look at the start.
         for (var round = 0; round < 2; round++)
         {
             await WriteOutboxAsync(database, 3);
-            await Eventually.ReadAsync(() => ReadBacklogAsync(service), outbox => outbox == 0, seconds: 20);
+            await Eventually.ReadAsync(() => ReadBacklogAsync(service), outbox => outbox == 0);
         }
     }
 

@@ -35,7 +35,7 @@ public sealed class GroupTraceTests(IngestionFixture ingestion) : IClassFixture<
             await using var transaction = await connection.BeginTransactionAsync();
             await connection.ExecuteAsync("lock table events");
             var sending = Task.WhenAll(Enumerable.Range(0, 5).Select(_ => SendAsync()));
-            await Task.Delay(300);
+            await BlockedSessions.WaitAsync(connection);
             await transaction.CommitAsync();
             var sent = await sending;
 

@@ -56,6 +56,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
         var start = await EndOfLogAsync();
         using var writing = new CancellationTokenSource();
         var read = new List<string>();
+        var pages = 0;
         var reader = Task.Run(async () =>
         {
             var cursor = start;
@@ -65,6 +66,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
                 var page = await ingestion.GetAsync($"/v1/log?after={cursor}&limit=101", "read");
                 cursor = page.GetProperty("next").GetString();
                 read.AddRange(EventIds(page));
+                pages++;
                 if (over && page.GetProperty("caughtUp").GetBoolean())
                 {
                     return;
@@ -86,7 +88,10 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
             "/v1/batch",
             IngestionFixture.Batch(
                 [.. Enumerable.Range(0, 10).Select(j => IngestionFixture.View($"race-{i}-{j}"))]))));
-        await Task.Delay(300);
+
+        // Enough pages for a reader that ignored the open transaction to get past it.
+        var target = pages + 2;
+        await Eventually.BeTrueAsync(() => pages >= target);
         await held.CommitAsync();
         await writing.CancelAsync();
         await reader;

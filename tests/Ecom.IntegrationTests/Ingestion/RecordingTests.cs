@@ -235,8 +235,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
                 return await ingestion.ScalarAsync<int>(
                     $"select count(distinct transaction_id) from events where message_id like 'grouped-{time}-%'");
             },
-            transactions => transactions is > 0 and <= 150,
-            seconds: 10);
+            transactions => transactions is > 0 and <= 150);
     }
 
     [Fact]

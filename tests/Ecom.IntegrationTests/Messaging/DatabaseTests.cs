@@ -31,7 +31,7 @@ public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
             where datname = current_database() and pid <> pg_backend_pid() and backend_type = 'client backend'
             """);
         await PublishAsync(service);
-        await Task.Delay(1_500);
+        await service.Log.WaitAsync("R-RETRY", "read-only");
         Assert.Equal(0, await CountAsync(database, "order_lines"));
 
         await ExecuteAsync(database, $"alter database \"{name}\" reset default_transaction_read_only");
@@ -51,7 +51,7 @@ public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
             for each row execute function forecasting.refuse()
             """);
         await PublishAsync(service);
-        await Task.Delay(1_500);
+        await service.Log.WaitAsync("R-RETRY", "planted");
         Assert.Equal(0, await CountAsync(database, "order_lines"));
 
         await ExecuteAsync(database, "drop trigger refuse on forecasting.order_lines");

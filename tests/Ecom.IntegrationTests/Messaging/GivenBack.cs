@@ -12,7 +12,7 @@ internal static class GivenBack
         for (var times = 0; times < 25; times++)
         {
             var got = await Eventually.ReadAsync(
-                () => channel.BasicGetAsync(queue, autoAck: false), got => got is not null, seconds: 30);
+                () => channel.BasicGetAsync(queue, autoAck: false), got => got is not null);
             await channel.BasicRejectAsync(got!.DeliveryTag, requeue: true);
         }
     }

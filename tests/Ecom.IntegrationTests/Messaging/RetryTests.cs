@@ -170,7 +170,9 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
             await service.PublishAsync($"order-{i:00}");
         }
 
-        await Task.Delay(500);
+        // After its retry in memory, each message waits in the broker.
+        await Eventually.BeTrueAsync(
+            () => service.Script.Seen.Count(seen => seen is { Key.Consumer: "fragile", Value: >= 2 }) == 20);
         await broker.StopAsync();
         await broker.StartAsync();
         failing = false;
@@ -182,7 +184,8 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
         await Eventually.BeTrueAsync(async () =>
         {
             var publishing = service.PublishAsync("unusable-after", id);
-            return await Task.WhenAny(publishing, Task.Delay(TimeSpan.FromSeconds(20))) == publishing;
+            await Task.WhenAny(publishing.WaitAsync(TimeSpan.FromSeconds(20)));
+            return publishing.IsCompleted;
         });
         await service.ReadErrorsAsync(1);
         Assert.Equal(20, (await service.ReadEffectsAsync()).Distinct().Count());

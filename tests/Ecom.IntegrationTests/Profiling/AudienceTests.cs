@@ -27,13 +27,13 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
         await PublishAsync(Order("o3", "eve", now.AddDays(-58)));
         await SettleAsync();
         var audience = await SaveAsync("At risk", "days_inactive >= 60");
-        await Task.Delay(1_500);
+        await DrainAsync();
         Assert.Empty(Moves);
 
         await RestartServiceAsync(() => _clock.Advance(TimeSpan.FromDays(3)));
         await Eventually.BeTrueAsync(() => Task.FromResult(!Moves.IsEmpty));
         _clock.Advance(TimeSpan.FromHours(2));
-        await Task.Delay(2_000);
+        await DrainAsync();
 
         var entered = Assert.IsType<CustomerEnteredAudience>(Assert.Single(Moves));
         Assert.Equal(

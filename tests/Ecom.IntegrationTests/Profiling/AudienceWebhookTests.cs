@@ -101,7 +101,7 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
 
         await RestartServiceAsync(() => { });
         await Eventually.BeTrueAsync(async () => await CountAsync("audience_events") == 1);
-        await Task.Delay(1_000);
+        await Service.Log.WaitAsync("Job webhooks failed");
         await database.ExecuteAsync(Add, new { audience, days = 0, count = 1 });
 
         await Eventually.BeTrueAsync(() => Task.FromResult(_received.Count == 1));

@@ -1,3 +1,4 @@
+using Ecom.Profiling.Jobs;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;
@@ -37,7 +38,7 @@ public sealed class LongImportTests(Backends backends) : ProfilingFixture(backen
 
         await ReadProfileAsync("both", p => p.Orders == 2);
         await ReadProfileAsync("old", p => p is { Orders: 1, Views: 2 });
-        await Task.Delay(1_000);
+        await JobCycle.WaitAsync<ProfileJob>(Service);
         Assert.False(await IsMadeAsync(redis, "old"));
     }
 

@@ -70,7 +70,8 @@ public sealed class ProfileTests(Backends backends) : ProfilingFixture(backends)
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-30), backfill: true));
         await ReadProfileAsync("ann", p => p.RecencyDays == 0);
-        await Task.Delay(1_500);
+        await Eventually.BeTrueAsync(async () => await CountAsync("audience_clock where aged_on is not null") == 1);
+        await SettleAsync();
         await PublishAsync(Order("o2", "bob", Now, backfill: true));
 
         await ReadProfileAsync("ann", p => p.RecencyDays == 30);

@@ -7,6 +7,7 @@ using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Profiles;
 using Ecom.Profiling;
+using Ecom.Profiling.Jobs;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -23,6 +24,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
 {
     private readonly ConcurrentDictionary<string, byte[]> _artefacts = [];
     private readonly ConsumedMessages _messages = new();
+    private readonly Sentinel _sentinel = new();
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-profiling-").FullName;
     private Dictionary<string, string?> _configuration = [];
     private WebApplication? _training;
@@ -83,6 +85,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             bus.Host(broker);
             bus.ReceiveEndpoint("ear", queue =>
             {
+                _sentinel.AddTo(queue);
                 queue.Handler<CustomerProfileChanged>(context => Hear(context.Message));
                 queue.Handler<CustomerEnteredSegment>(context => Hear(context.Message));
                 queue.Handler<CustomerLeftSegment>(context => Hear(context.Message));
@@ -163,6 +166,14 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     {
         await ConsumedAsync();
         await Eventually.BeTrueAsync(async () => await CountAsync("changed_customers") == 0);
+    }
+
+    /// <summary>Waits until the service has done all that is due, and its messages about that have arrived.</summary>
+    protected async Task DrainAsync()
+    {
+        await SettleAsync();
+        await JobCycle.WaitAsync<ProfileJob>(Service);
+        await _sentinel.WaitAsync(Service);
     }
 
     /// <summary>Promotes a segmentation with one segment around each of the given spendings, in minor units.</summary>

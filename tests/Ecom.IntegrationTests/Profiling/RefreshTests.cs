@@ -44,7 +44,7 @@ public sealed class RefreshTests(Backends backends) : ProfilingFixture(backends)
         await refresh.EndAsync();
 
         await ReadProfileAsync("ann", p => p.Orders == -1);
-        await Task.Delay(1_500);
+        await DrainAsync();
         await using var redis = await ConnectionMultiplexer.ConnectAsync(Redis);
         Assert.False(await redis.GetDatabase().KeyExistsAsync("profiling:profile:{ann}"));
         Assert.Equal(0, await CountAsync("changed_customers where customer_id = 'ann'"));

@@ -40,7 +40,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
             .SelectMany(message => message.Customers.Select(one =>
                 $"{one.CustomerId} {message.ModelVersion} {one.Segment}"))
             .Order());
-        await Task.Delay(1_000);
+        await DrainAsync();
         Assert.Empty(Heard);
     }
 
@@ -59,7 +59,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
         await ReadProfileAsync("ann", p => p.Segment == "Champions");
 
         await Eventually.BeTrueAsync(() => Task.FromResult(Heard.Count >= 3));
-        await Task.Delay(1_000);
+        await DrainAsync();
         var entered = Assert.Single(Heard.OfType<CustomerEnteredSegment>());
         Assert.Equal(("ann", "Champions", 1), (entered.CustomerId, entered.Segment, entered.ModelVersion));
         var left = Assert.Single(Heard.OfType<CustomerLeftSegment>());
@@ -78,7 +78,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
         await PublishAsync(order);
         await PublishAsync(Visit("ann", Now));
         await ReadProfileAsync("ann", p => p is { Orders: 1, Views: 2 });
-        await Task.Delay(2_000);
+        await DrainAsync();
 
         Assert.Single(Heard.OfType<CustomerProfileChanged>());
     }
@@ -91,7 +91,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
         await ReadProfileAsync("ann", p => p.Segment == "Loyal");
 
         await PromoteDamagedAsync(2);
-        await Task.Delay(1_500);
+        await Service.Log.WaitAsync("Cannot read the segmentation");
         await PublishAsync(Order("o2", "ann", Now, pounds: 890));
         await ReadProfileAsync("ann", p => p is { Orders: 2, Segment: "Champions", SegmentVersion: 1 });
 

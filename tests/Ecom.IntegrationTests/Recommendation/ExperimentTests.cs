@@ -233,7 +233,12 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
         });
         await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 0);
         await shop.AskAsync("placement=home&customerId=ann&anonymousId=v");
-        await Task.Delay(TimeSpan.FromSeconds(1.5));
+
+        // Responses are recorded in order.
+        await shop.AskAsync("placement=trending");
+        await using var connection = await shop.ConnectAsync();
+        await Eventually.BeTrueAsync(() => connection.ExecuteScalarAsync<bool>(
+            "select exists (select from answer_hours where placement = 'trending')"));
         Assert.Equal(0, await CountAsync(shop));
     }
 

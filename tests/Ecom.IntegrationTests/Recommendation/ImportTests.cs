@@ -86,7 +86,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
             new InteractionsRecorded { Interactions = [View("phone", "c"), View("laptop", "c"), View("laptop", "d")] });
 
         await Eventually.ReadAsync(
-            () => KnownAsync(host, "c:late"), known => IsMadeWith("c", known) && IsMadeWith("d", known), seconds: 30);
+            () => KnownAsync(host, "c:late"), known => IsMadeWith("c", known) && IsMadeWith("d", known));
         Assert.False(await HasHistoryAsync(host, "a:phone"));
         Assert.False(await HasHistoryAsync(host, "a:laptop"));
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Recommendations;
+using Ecom.Recommendation.Jobs;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Storage;
 using Ecom.Testing;
@@ -25,12 +26,16 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
         await using var second = await shop.StartReplicaAsync();
         var heard = new ConcurrentQueue<ModelOutcomesMeasured>();
         var bus = shop.Service.Services.GetRequiredService<IBusControl>();
-        var endpoint = bus.ConnectReceiveEndpoint("test-measured", queue => queue.Handler<ModelOutcomesMeasured>(
-            context =>
+        var sentinel = new Sentinel();
+        var endpoint = bus.ConnectReceiveEndpoint("test-measured", queue =>
+        {
+            sentinel.AddTo(queue);
+            queue.Handler<ModelOutcomesMeasured>(context =>
             {
                 heard.Enqueue(context.Message);
                 return Task.CompletedTask;
-            }));
+            });
+        });
         await endpoint.Ready;
 
         await ServeAsync(shop, clock.Now, answers: 200, clicked: 60);
@@ -43,11 +48,13 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
         // Too few answers wait for more, but no longer than a day.
         await ServeAsync(shop, clock.Now, answers: 10, clicked: 1);
         clock.Now = _hour.AddHours(4).AddMinutes(35);
-        await Task.Delay(TimeSpan.FromSeconds(3));
+        await JobCycle.WaitAsync<OutcomeJob>(shop.Service, second);
+        await sentinel.WaitAsync(shop.Service);
         Assert.Equal(2, heard.Count);
         clock.Now = _hour.AddHours(30);
         await Eventually.BeTrueAsync(() => Task.FromResult(heard.Count == 3));
-        await Task.Delay(TimeSpan.FromSeconds(2));
+        await JobCycle.WaitAsync<OutcomeJob>(shop.Service, second);
+        await sentinel.WaitAsync(shop.Service);
 
         Assert.Equal([0.15, 0.015, 0.05], heard.Select(one => one.Metrics["clickThroughRate"]));
         Assert.Equal([200, 200, 10], heard.Select(one => one.SampleSize));

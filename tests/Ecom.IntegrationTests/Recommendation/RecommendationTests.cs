@@ -9,6 +9,8 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Recommendation;
+using Ecom.Recommendation.Jobs;
+using Ecom.Recommendation.Lists;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -161,7 +163,9 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         await WaitForGenerationsAsync(text => !text.Contains("pending", StringComparison.Ordinal));
         _models!.Artefacts[sha] = artefact;
         await PublishAsync(ModelServer.Promotion(2, sha) with { PromotedAt = _now.AddSeconds(2) });
-        await Task.Delay(TimeSpan.FromSeconds(4));
+        await _messages.WaitAsync();
+        await JobCycle.WaitAsync<RefreshJob>(Service);
+        await JobCycle.WaitAsync<CurrentModel>(Service);
 
         await AskAsync("anonymousId=v", a => a.Model is { Version: 1, Generation: 1 });
     }

@@ -1,8 +1,11 @@
 using System.Net.Http.Json;
 using Dapper;
 using Ecom.Recommendation.Placements;
+using Ecom.ServiceDefaults.Jobs;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
@@ -17,11 +20,15 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
         await using var host = await StartAsync(backends);
         await host.SendCatalogueAsync(Product("tea"), Product("cup"), Product("pot"));
         await host.PromoteAsync(["tea", "cup"], ["tea", "cup"], ["pot"]);
+
+        // Only the new replica is to wait for the locks.
+        await Task.WhenAll(host.Service.Services.GetServices<IHostedService>()
+            .Where(job => job is Follower or LeasedJob).Select(job => job.StopAsync(default)));
         await using var connection = await host.ConnectAsync();
         await connection.ExecuteAsync("begin; lock products; lock generations");
 
         var first = AskNewReplicaAsync(host, "placement=product&productId=tea");
-        await Task.WhenAny(first, Task.Delay(TimeSpan.FromSeconds(4)));
+        await BlockedSessions.WaitAsync(connection, duration: TimeSpan.FromSeconds(3));
         await connection.ExecuteAsync("commit");
 
         var answer = await first;

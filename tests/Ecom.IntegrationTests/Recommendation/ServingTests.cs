@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using Ecom.Contracts;
@@ -258,26 +257,15 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             (await FilteredAsync(host, "customerId=ann")).DegradedBecause == "no_model");
     }
 
-    // The best of several medians: other tests share the machine. One that waits for Redis takes 250 ms at least.
     private static async Task AssertFromMemoryAtOnceAsync(RecommendationHost host)
     {
-        const double LongestMs = 200;
-        var best = double.PositiveInfinity;
-        for (var round = 0; round < 30 && best > LongestMs; round++)
-        {
-            var times = new List<double>();
-            for (var asked = 0; asked < 51; asked++)
-            {
-                var watch = Stopwatch.StartNew();
-                var answer = await FilteredAsync(host, "customerId=ann");
-                times.Add(watch.Elapsed.TotalMilliseconds);
-                Assert.Equal(("redis_away", 4), (answer.DegradedBecause, answer.Items.Count));
-            }
+        var response = await FilteredAsync(host, "customerId=ann");
+        Assert.Equal(("redis_away", 4), (response.DegradedBecause, response.Items.Count));
 
-            best = Math.Min(best, times.Order().ElementAt(25));
-        }
-
-        Assert.True(best <= LongestMs, $"Median {best} ms.");
+        // A read that waited for Redis would not complete synchronously.
+        var read = host.Service.Services.GetRequiredService<ListStore>().ReadAsync(null, "c:ann", []);
+        Assert.True(read.IsCompleted);
+        Assert.True((await read).IsAway);
     }
 
     private async Task<RecommendationHost> StartWithProductsAsync(int count)

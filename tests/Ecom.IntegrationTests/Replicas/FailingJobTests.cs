@@ -13,23 +13,26 @@ namespace Ecom.IntegrationTests.Replicas;
 public sealed class FailingJobTests(Backends backends) : IClassFixture<Backends>
 {
     [Theory]
-    [InlineData(0)]
-    [InlineData(Timeout.Infinite)]
-    public async Task A_daily_job_that_fails_is_shown_and_tried_again_until_it_works(int worksForMs)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_daily_job_that_fails_is_shown_and_tried_again_until_it_works(bool hangs)
     {
         await using var database = NpgsqlDataSource.Create(
             (await backends.CreateDatabaseAsync("training")).ConnectionString);
-        using var job = new Daily(new Leases(database, new ServiceIdentity("training")), worksForMs)
-        {
-            RetryAfter = TimeSpan.FromMilliseconds(100),
-        };
+        var leases = new Leases(database, new ServiceIdentity("training"));
+        using var job = new Daily("daily", leases, hangs) { RetryAfter = TimeSpan.FromMilliseconds(100) };
 
         await job.StartAsync(default);
         var failing = await Eventually.ReadAsync(CheckAsync, health => health.Status == HealthStatus.Degraded);
         job.Fails = false;
         await Eventually.BeTrueAsync(() => Task.FromResult(job.Successes > 0));
         await Eventually.ReadAsync(CheckAsync, health => health.Status == HealthStatus.Healthy);
-        await Task.Delay(400);
+
+        // A job that keeps failing shows when further retries would have come.
+        using var control = new Daily("control", leases, hangs: false) { RetryAfter = job.RetryAfter };
+        await control.StartAsync(default);
+        await Eventually.BeTrueAsync(() => control.Cycles > 3);
+        await control.StopAsync(default);
         await job.StopAsync(default);
 
         Assert.Equal("Job daily failed. The service's log says why.", failing.Description);
@@ -38,8 +41,8 @@ public sealed class FailingJobTests(Backends backends) : IClassFixture<Backends>
         Task<HealthCheckResult> CheckAsync() => new JobCheck([job]).CheckHealthAsync(new HealthCheckContext());
     }
 
-    private sealed class Daily(Leases leases, int worksForMs)
-        : LeasedJob("daily", TimeSpan.FromDays(1), leases, NullLogger.Instance)
+    private sealed class Daily(string name, Leases leases, bool hangs)
+        : LeasedJob(name, TimeSpan.FromDays(1), leases, NullLogger.Instance)
     {
         public bool Fails { get; set; } = true;
 
@@ -48,7 +51,7 @@ public sealed class FailingJobTests(Backends backends) : IClassFixture<Backends>
         protected override Task RunAsync(CancellationToken cancellation)
         {
             Successes += Fails ? throw new IOException("ann@example.com") : 1;
-            return Task.Delay(worksForMs, cancellation);
+            return hangs ? Task.Delay(Timeout.Infinite, cancellation) : Task.CompletedTask;
         }
     }
 }

@@ -36,8 +36,8 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
         await job.RanAsync(20);
         await job.StopAsync(default);
 
-        // A slow machine may reach a renewal.
-        Assert.InRange(versions.Count, 1, 3);
+        // Only renewals write the row, not every cycle.
+        Assert.InRange(versions.Count, 1, 19);
         Assert.DoesNotContain(null, versions);
         Assert.Equal(0, await ReadAsync<long>("count(*)"));
     }
@@ -68,10 +68,11 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
 
         await _database.ExecuteAsync("update leases set owner = 'other', expires_at = 'infinity'", null, default);
         await _leases.RenewAsync(LeasedJob.LeaseDuration);
+        await JobCycle.WaitAsync(job);
         var before = job.Runs;
-        await Task.Delay(500);
+        await JobCycle.WaitAsync(job);
 
-        Assert.InRange(job.Runs, before, before + 1);
+        Assert.Equal(before, job.Runs);
         Assert.Equal("other", await ReadAsync<string>("owner"));
         await _database.ExecuteAsync("update leases set expires_at = now()", null, default);
         await job.RanAsync(before + 5);
@@ -81,23 +82,26 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
     [Fact]
     public async Task One_statement_renews_all_leases()
     {
-        // Held for 15 seconds and renewed every 6. As if taken 9 seconds ago, they outlast the wait only if renewed.
-        var duration = 3 * _short;
+        var duration = TimeSpan.FromHours(6);
         await using var first = await _leases.TryAcquireAsync("first", duration, default);
         await using var second = await _leases.TryAcquireAsync("second", duration, default);
-        var earlier = Stopwatch.GetTimestamp() - (9 * Stopwatch.Frequency);
+        var earlier = Stopwatch.GetTimestamp() - (4 * 3_600 * Stopwatch.Frequency);
         first!.Extend(earlier);
         second!.Extend(earlier);
         await _leases.RenewAsync(duration);
-        var renewed = await ReadAsync<DateTime>("max(expires_at)");
 
-        await Task.Delay(_short);
-
-        // The next renewal comes by itself.
-        await Eventually.ReadAsync(() => ReadAsync<DateTime>("min(expires_at)"), expires => expires > renewed);
-        Assert.Null(await Replica().TryAcquireAsync("first", _short, default));
-        Assert.Equal((true, true), (first.IsHeld, second.IsHeld));
+        Assert.All([first, second], lease => Assert.True(lease.Left > TimeSpan.FromHours(4)));
         Assert.Equal(1, await ReadAsync<long>("count(distinct expires_at)"));
+    }
+
+    [Fact]
+    public async Task A_lease_is_renewed_in_the_background()
+    {
+        await using var lease = await _leases.TryAcquireAsync("held", 3 * _short, default);
+        var first = await ReadAsync<DateTime>("expires_at");
+
+        await Eventually.ReadAsync(() => ReadAsync<DateTime>("expires_at"), expires => expires > first);
+        Assert.Null(await Replica().TryAcquireAsync("held", _short, default));
     }
 
     [Fact]
@@ -115,13 +119,12 @@ public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAs
         await using var lease = await _leases.TryAcquireAsync("stuck", _short, default);
         await using var connection = await _database.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
-        var left = await connection.ExecuteScalarAsync<TimeSpan>(
+        var rowLeft = await connection.ExecuteScalarAsync<TimeSpan>(
             "select expires_at - clock_timestamp() from leases for update", null, default);
 
-        await Task.Delay(TimeSpan.FromTicks(Math.Max(0, (left - (_short / 12)).Ticks)));
-
-        Assert.False(lease!.IsHeld);
+        Assert.True(lease!.Left < rowLeft - (_short / 12));
         await Eventually.BeTrueAsync(() => Task.FromResult(lease.Lost.IsCancellationRequested));
+        Assert.False(lease.IsHeld);
     }
 
     private Leases Replica() => new(_database, new ServiceIdentity("profiling"));

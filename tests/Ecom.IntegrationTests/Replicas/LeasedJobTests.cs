@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Ecom.Profiling;
+using Ecom.Profiling.Jobs;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.Testing;
@@ -20,10 +21,11 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
         var configuration = await ConfigureAsync();
         var hosts = new List<ServiceHost> { await StartAsync(), await StartAsync() };
         await Eventually.BeTrueAsync(() => Task.FromResult(!log.Owners.IsEmpty));
-        await Task.Delay(TimeSpan.FromSeconds(1));
-        var owner = Assert.Single(log.Owners);
-
+        var owner = log.Owners.First();
         var holder = hosts.Single(host => host.Services.GetRequiredService<ServiceIdentity>().Instance == owner);
+        await JobCycle.WaitAsync<LongJob>(hosts.Single(host => host != holder));
+        Assert.Single(log.Owners);
+
         await holder.DisposeAsync();
 
         await Eventually.BeTrueAsync(() => Task.FromResult(log.Owners.Distinct().Count() == 2));
@@ -55,7 +57,9 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
         var job = host.Services.GetRequiredService<WakingJob>();
 
         await Eventually.BeTrueAsync(() => Task.FromResult(job.Looks >= 3));
-        await Task.Delay(TimeSpan.FromMilliseconds(300));
+
+        // A job with a short interval shows when a further cycle would have come.
+        await JobCycle.WaitAsync<ProfileJob>(host);
 
         Assert.Equal(3, job.Looks);
     }

@@ -2,6 +2,7 @@ using Dapper;
 using Ecom.Ingestion;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Storage;
+using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
@@ -31,7 +32,8 @@ public sealed class MigratorTests(Backends backends) : IClassFixture<Backends>
         // The lock makes the index as slow to build as a long log does.
         await other.ExecuteAsync("begin; lock table events");
         var migration = Task.Run(() => migrator.StartAsync(default));
-        await other.ExecuteAsync("select pg_sleep(6); commit");
+        await BlockedSessions.WaitAsync(other, duration: TimeSpan.FromSeconds(4));
+        await other.ExecuteAsync("commit");
         await migration;
 
         Assert.True(await other.ExecuteScalarAsync<bool>("select to_regclass('ix_events_customer_of_order') notnull"));

@@ -21,12 +21,13 @@ public sealed class RedisConnectionTests(Backends backends) : IClassFixture<Back
         builder.Services.AddSingleton(new ServiceIdentity("connecting"));
         await using var service = builder.AddRedis().Build();
         var connection = service.Services.GetRequiredService<IConnectionMultiplexer>();
+        var sockets = connection.GetCounters().Interactive.SocketCount;
 
         await redis.KillAsync();
         await Eventually.BeTrueAsync(() => Task.FromResult(!connection.IsConnected));
 
-        // The first attempt follows the loss at once, and must find no server.
-        await Task.Delay(TimeSpan.FromSeconds(1));
+        // The first attempt follows the loss at once, and must find no server: wait for the second.
+        await Eventually.BeTrueAsync(() => connection.GetCounters().Interactive.SocketCount >= sockets + 2);
         await redis.StartAsync();
 
         await Eventually.BeTrueAsync(() => Task.FromResult(connection.IsConnected));

@@ -79,7 +79,7 @@ public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
     private async Task DecideAsync()
     {
         var services = fraud.First.Services;
-        var start = TimeProvider.System.GetUtcNow().AddDays(-Days - 1);
+        var start = FraudRunTests.StartOfWeek(TimeProvider.System.GetUtcNow().AddDays(-Days - 1));
         for (var at = 0; at < Days * ADay; at++)
         {
             var (isFraud, who) = (at % 4 == 0, at % 31);

@@ -6,6 +6,7 @@ using Ecom.IntegrationTests.Fraud;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Ecom.Training.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
@@ -60,7 +61,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         Assert.True(await ScoreAsync(model, IndexOf(isFraud: true)) > 0.5);
         Assert.True(await ScoreAsync(model, IndexOf(isFraud: false)) < 0.1);
 
-        await Task.Delay(TimeSpan.FromSeconds(1.5));
+        await JobCycle.WaitAsync<RetrainJob>(training.Service);
         Assert.Equal(1, (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength());
         await DecideAsync([Days * ADay]);
         var again = await Eventually.ReadAsync(
@@ -131,7 +132,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         };
     }
 
-    private static DateTimeOffset StartOfWeek(DateTimeOffset at) =>
+    internal static DateTimeOffset StartOfWeek(DateTimeOffset at) =>
         new(at.UtcTicks - (at.UtcTicks % (7 * TimeSpan.TicksPerDay)), TimeSpan.Zero);
 
     private static long AmountOf(int at) => 1_000 + (at * 7_919L % 29_000);

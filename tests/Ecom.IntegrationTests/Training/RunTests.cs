@@ -6,6 +6,7 @@ using Ecom.Contracts.Features;
 using Ecom.Contracts.Models;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Ecom.Training.Jobs;
 using Ecom.Training.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -137,7 +138,8 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
                 now())
             """);
 
-        await Task.Delay(TimeSpan.FromSeconds(1));
+        // The queue passes over it to reach a later run, which fails for lack of orders.
+        await training.WaitForAsync(await training.StartRunAsync("segments"), "failed");
         Assert.Equal("dead", (await training.GetAsync($"/v1/runs/{run}")).GetProperty("owner").GetString());
         await training.ExecuteAsync("update leases set expires_at = now() where owner = 'dead'");
         var ended = await training.WaitForAsync(run, "succeeded");
@@ -280,7 +282,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
             ("Training:RetrainPause", "00:00:00"));
         await training.TrainAsync("popularity");
 
-        await Task.Delay(TimeSpan.FromSeconds(1.5));
+        await JobCycle.WaitAsync<RetrainJob>(training.Service);
 
         Assert.Equal(1, (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength());
     }
@@ -319,7 +321,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         };
 
         await training.PublishAsync(drift);
-        await Task.Delay(TimeSpan.FromSeconds(1));
+        await training.ConsumedAsync();
         Assert.Equal(1, (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength());
 
         await training.ExecuteAsync("update runs set queued_at = queued_at - interval '2 hours'");

@@ -20,6 +20,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
     private const int RunSeconds = 400;
 
     private readonly ConcurrentQueue<object> _heard = [];
+    private readonly ConsumedMessages _messages = new();
     private readonly TaskCompletionSource _released = new();
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-training-").FullName;
     private readonly List<ServiceHost> _replicas = [];
@@ -74,6 +75,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
     {
         var replica = await ServiceHost.StartAsync(
             builder => builder.AddTraining(), app => app.MapTraining(), _configuration);
+        replica.Services.GetRequiredService<IBus>().ConnectConsumeObserver(_messages);
         _replicas.Add(replica);
         return replica;
     }
@@ -94,9 +96,15 @@ internal sealed class TrainingFixture : IAsyncDisposable
     }
 
     public Task PublishAsync<T>(T message, Guid? messageId = null)
-        where T : class =>
-        Service.Services.GetRequiredService<IBus>().Publish(
-            message, context => context.MessageId = messageId ?? Guid.NewGuid());
+        where T : class
+    {
+        var id = messageId ?? Guid.NewGuid();
+        _messages.Expect(id);
+        return Service.Services.GetRequiredService<IBus>().Publish(message, context => context.MessageId = id);
+    }
+
+    /// <summary>Waits until all that was published is consumed.</summary>
+    public Task ConsumedAsync() => _messages.WaitAsync();
 
     public async Task<JsonElement> GetAsync(string path)
     {

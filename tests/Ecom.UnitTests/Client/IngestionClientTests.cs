@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Ecom.Client;
+using Ecom.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Ecom.UnitTests.Client;
@@ -34,11 +35,11 @@ public sealed class IngestionClientTests
         clock.Advance(TimeSpan.FromSeconds(6.9));
         await Task.Yield();
         Assert.Single(platform.Bodies);
-        while (!sending.IsCompleted)
+        await Eventually.BeTrueAsync(() =>
         {
             clock.Advance(TimeSpan.FromSeconds(1));
-            await Task.Delay(5);
-        }
+            return sending.IsCompleted;
+        });
 
         Assert.Equal(EventStatus.Accepted, (await sending).Status);
         Assert.Equal(2, platform.Bodies.Count);

@@ -1,7 +1,7 @@
-using System.Diagnostics;
 using System.Net;
 using System.Text;
 using Ecom.Client;
+using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -53,20 +53,26 @@ public sealed class RecommendationClientTests
     public async Task A_platform_that_hangs_is_left_after_its_time_and_the_last_answer_comes_with_its_age()
     {
         using var platform = new Platform { Then = _ => Answer("a", "b") };
-        await using var provider = Register(platform, settings =>
-        {
-            // The first, good answer has this time as well, on a busy machine.
-            settings.AttemptTimeout = TimeSpan.FromSeconds(2);
-            settings.TotalTimeout = TimeSpan.FromSeconds(5);
-        });
+        var clock = new FakeTimeProvider();
+        await using var provider = Register(platform, clock: clock);
         var client = provider.GetRequiredService<RecommendationClient>();
         var before = await client.GetAsync(_home);
         platform.Then = null;
 
-        var watch = Stopwatch.StartNew();
-        var after = await client.GetAsync(_home);
+        var pending = client.GetAsync(_home);
+        await Eventually.BeTrueAsync(() => platform.CallCount == 2);
+        clock.Advance(TimeSpan.FromSeconds(20));
 
-        Assert.InRange(watch.Elapsed, TimeSpan.FromSeconds(3.5), TimeSpan.FromSeconds(30));
+        // The attempt has timed out, and a retry follows after a short pause.
+        await Eventually.BeTrueAsync(() =>
+        {
+            clock.Advance(TimeSpan.FromMilliseconds(50));
+            return platform.CallCount == 3;
+        });
+        Assert.False(pending.IsCompleted);
+        clock.Advance(TimeSpan.FromSeconds(40));
+        var after = await pending;
+
         Assert.Equal(before.Items, after.Items);
         Assert.Equal(before.RecommendationId, after.RecommendationId);
         Assert.Equal(
@@ -79,17 +85,20 @@ public sealed class RecommendationClientTests
     [Fact]
     public async Task The_first_question_waits_while_the_process_is_slow_and_later_ones_do_not()
     {
-        using var platform = new Platform { Then = _ => Answer("a"), Delay = TimeSpan.FromSeconds(1.5) };
-        await using var provider = Register(platform, settings =>
+        var clock = new FakeTimeProvider();
+        using var platform = new Platform
         {
-            settings.AttemptTimeout = TimeSpan.FromMilliseconds(300);
-            settings.TotalTimeout = TimeSpan.FromMilliseconds(700);
-            settings.FirstTimeout = TimeSpan.FromSeconds(30);
-        });
+            Then = _ =>
+            {
+                clock.Advance(TimeSpan.FromSeconds(90));
+                return Answer("a");
+            },
+        };
+        await using var provider = Register(
+            platform, settings => settings.FirstTimeout = TimeSpan.FromMinutes(2), clock);
         var client = provider.GetRequiredService<RecommendationClient>();
 
         Assert.Equal(AnswerOrigin.Platform, (await client.GetAsync(_home)).Origin);
-        platform.Then = null;
         Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(_home)).Origin);
     }
 
@@ -308,8 +317,6 @@ public sealed class RecommendationClientTests
 
         public List<string> Paths { get; } = [];
 
-        public TimeSpan Delay { get; init; }
-
         public int CallCount => Paths.Count;
 
         public string? LastKey { get; private set; }
@@ -324,8 +331,9 @@ public sealed class RecommendationClientTests
                 await Task.Delay(Timeout.InfiniteTimeSpan, cancellationToken);
             }
 
-            await Task.Delay(Delay, cancellationToken);
-            return Then!(CallCount);
+            var response = Then!(CallCount);
+            cancellationToken.ThrowIfCancellationRequested();
+            return response;
         }
     }
 

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
+using Ecom.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Ecom.UnitTests.Import;
@@ -214,11 +215,8 @@ public sealed class ShopImportTests : IDisposable
             }
 
             // A failure drops the answers that are under way.
-            while (Recorded < Received)
-            {
-                await Task.Delay(10, cancellation);
-            }
-
+            await Eventually.BeTrueAsync(() => Recorded >= Received || cancellation.IsCancellationRequested);
+            cancellation.ThrowIfCancellationRequested();
             return new HttpResponseMessage(HttpStatusCode.Unauthorized);
         }
 

@@ -62,6 +62,7 @@ public sealed class LateSpansTests
         await using var app = await TracedService.StartAsync(slow: slow);
         using var exported = new ExportedSpans(app.Services);
         var span = _source.StartActivity("job")!;
+        span.SetStartTime(span.StartTimeUtc.AddSeconds(-1));
         Assert.False(span.Recorded);
 
         await span.WatchAsync(how switch
@@ -69,7 +70,7 @@ public sealed class LateSpansTests
             "is cancelled" => Task.FromCanceled(new CancellationToken(canceled: true)),
             "throws" => Task.FromException(new InvalidOperationException()),
             "times out" => Task.FromException(new TaskCanceledException("Late.", new TimeoutException())),
-            _ => Task.Delay(100),
+            _ => Task.CompletedTask,
         }).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         span.Dispose();
 
@@ -143,7 +144,12 @@ public sealed class LateSpansTests
     {
         response.ContentType = type;
         response.StatusCode = int.TryParse(how, out var status) ? status : 200;
-        await (how switch { "waits" => Task.Delay(100), "breaks-off" => response.WriteAsync("["), _ => Task.Delay(0) });
+        await (how switch
+        {
+            "waits" => Task.Delay(100, response.HttpContext.RequestAborted),
+            "breaks-off" => response.WriteAsync("["),
+            _ => Task.CompletedTask,
+        });
         if (how is "throws" or "breaks-off")
         {
             throw new InvalidOperationException("No ann.");

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Jobs;
+using Ecom.Testing;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Npgsql;
@@ -48,12 +49,12 @@ public sealed class OutageTests : ILogger
         };
         ActivitySource.AddActivityListener(listener);
         await using var away = NpgsqlDataSource.Create(
-            $"Host=127.0.0.1;Port={new Uri(Testing.AbsentService.Address).Port}");
+            $"Host=127.0.0.1;Port={new Uri(AbsentService.Address).Port}");
         using var job = new Idle(new Leases(away, new ServiceIdentity("trial")), this);
 
         await job.StartAsync(default);
         var failure = await ended.Task.WaitAsync(TimeSpan.FromSeconds(30));
-        await Task.Delay(200);
+        await Eventually.BeTrueAsync(() => job.Cycles >= 3);
         await job.StopAsync(default);
 
         Assert.Equal((ActivityStatusCode.Error, "idle"), (failure.Status, failure.GetTagItem("ecom.job.name")));

@@ -1,4 +1,5 @@
 using Ecom.ServiceDefaults;
+using Ecom.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -24,7 +25,7 @@ public sealed class ShopFileTests : IDisposable
             NullLogger<ShopFile>.Instance);
 
         await file.StartAsync(default);
-        await Task.Delay(TimeSpan.FromSeconds(3));
+        await Eventually.BeTrueAsync(() => file.Cycles >= 2);
         await file.StopAsync(default);
 
         Assert.Equal("Cannot read the shop's file.", file.Trouble);

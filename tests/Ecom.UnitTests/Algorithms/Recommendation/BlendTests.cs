@@ -88,8 +88,9 @@ public sealed class BlendTests
             Threads = 2,
             Brake = () =>
             {
-                // Each look at the brake takes time: a machine that is busy with something else.
+#pragma warning disable RS0030 // The slowness is the input of this test.
                 Thread.Sleep(2);
+#pragma warning restore RS0030
                 return false;
             },
         });

@@ -1,0 +1,34 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
+
+namespace Ecom.Testing;
+
+/// <summary>The log of a hosted service, which shows a test that the service has run into a planted fault.</summary>
+public sealed class ServiceLog : ILoggerProvider, ILogger
+{
+    private readonly ConcurrentQueue<string> _entries = [];
+
+    /// <summary>Waits for an entry whose message or exception contains all the given texts.</summary>
+    public Task WaitAsync(params string[] texts) => Eventually.BeTrueAsync(
+        () => _entries.Any(entry => texts.All(text => entry.Contains(text, StringComparison.Ordinal))));
+
+    /// <summary>Forgets the entries so far.</summary>
+    public void Clear() => _entries.Clear();
+
+    public void Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter) =>
+        _entries.Enqueue($"{formatter(state, exception)} {exception?.Message}");
+
+    public bool IsEnabled(LogLevel logLevel) => true;
+
+    public IDisposable? BeginScope<TState>(TState state)
+        where TState : notnull => null;
+
+    public ILogger CreateLogger(string categoryName) => this;
+
+    public void Dispose() => Clear();
+}
