@@ -14,7 +14,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     private const int MinimumFrauds = 10;
 
     // Each recommender must beat the champion and the baseline on held-out data; the best of them ends up serving.
-    private static readonly Recipe[] _models =
+    public static readonly IReadOnlyList<Recipe> Models =
     [
         new("popularity"), new("item-knn"), new("als"), new("blend"), new("segments"),
         new("purchases", MustSucceed: false),
@@ -48,7 +48,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         string? noFraudModel = null;
         var training = new TrainingRuns(client, "demo");
         await StepAsync("training", async report =>
-            noFraudModel = (await training.RunAsync(_models, report, cancellation))[Fraud.Trainer]);
+            noFraudModel = (await training.RunAsync(Models, report, cancellation))[Fraud.Trainer]);
         var onTop = await SendOnTopAsync(cancellation);
         await StepAsync("deciding", async report =>
         {

@@ -20,4 +20,7 @@ internal sealed record DetachedStart
 
     /// <summary>True: whenever it ends, it is started again, until it is stopped.</summary>
     public bool ComesBack { get; init; }
+
+    /// <summary>A command that runs before each restart, with the exit status as its last argument.</summary>
+    public IReadOnlyList<string> Recovery { get; init; } = [];
 }

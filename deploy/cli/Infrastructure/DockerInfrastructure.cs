@@ -93,6 +93,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
         [
             // RabbitMQ keeps its data below its host's name. The log driver "local" rotates; the default does not.
             "run", "--detach", "--name", name, "--hostname", container.Server, "--log-driver", "local",
+            "--restart", "unless-stopped",
             "--volume", $"{name}:{container.DataPath}", "--publish", $"127.0.0.1:{port}:{container.Port}",
             .. container.Environment.Keys.SelectMany(key => new[] { "--env", key }),
             container.Image, .. container.Arguments,

@@ -16,17 +16,20 @@ internal sealed class OwnProcesses(string instance)
     private const string NameVariable = "ECOM_PROCESS";
     private const string FingerprintVariable = "ECOM_FINGERPRINT";
     private const string KeeperVariable = "ECOM_KEEPER";
+    private const string RecoveryVariable = "ECOM_RECOVERY";
     private const int EnvironmentReads = 200;
 
     // A shell takes 1 MB. What ends again and again is started ever more seldom, down to once a minute.
+    // The commands are in variables, so that "pkill -f" of a server does not match its keeper.
     private const string Keeper = $"""
         pause=1
         while :; do
             began=$(date +%s)
-            env -u {KeeperVariable} "$@"
+            eval "env -u {KeeperVariable} ${KeeperVariable}"
             status=$?
             [ $(($(date +%s) - began)) -lt 60 ] || pause=1
             echo "$(date -u +%Y-%m-%dT%H:%M:%S.000Z) ended with status $status, starts again in $pause s"
+            [ -z "${RecoveryVariable}" ] || eval "env -u {KeeperVariable} ${RecoveryVariable} $status"
             sleep $pause
             pause=$((pause < 30 ? pause * 2 : 60))
         done
@@ -90,10 +93,10 @@ internal sealed class OwnProcesses(string instance)
     /// </returns>
     public int Start(DetachedStart wanted)
     {
-        string[] keeper = wanted.ComesBack ? ["/bin/sh", "-c", Keeper, "keeper"] : [];
+        var command = wanted.ComesBack ? ["/bin/sh", "-c", Keeper, "keeper"] : wanted.Command;
         var start = new ProcessStartInfo(
             "/bin/sh",
-            ["-c", "exec >>\"$0\" 2>&1 </dev/null; exec setsid \"$@\"", wanted.LogPath, .. keeper, .. wanted.Command])
+            ["-c", "exec >>\"$0\" 2>&1 </dev/null; exec setsid \"$@\"", wanted.LogPath, .. command])
         {
             WorkingDirectory = wanted.WorkingDirectory,
         };
@@ -114,7 +117,8 @@ internal sealed class OwnProcesses(string instance)
         start.Environment[FingerprintVariable] = wanted.Fingerprint;
         if (wanted.ComesBack)
         {
-            start.Environment[KeeperVariable] = "1";
+            start.Environment[KeeperVariable] = Quote(wanted.Command);
+            start.Environment[RecoveryVariable] = Quote(wanted.Recovery);
         }
 
         using var process = Process.Start(start)
@@ -164,6 +168,9 @@ internal sealed class OwnProcesses(string instance)
             await Task.Delay(_poll, cancellation);
         }
     }
+
+    private static string Quote(IEnumerable<string> command) =>
+        string.Join(' ', command.Select(word => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'"));
 
     private static OwnProcess? MainOf(IEnumerable<OwnProcess> family)
     {

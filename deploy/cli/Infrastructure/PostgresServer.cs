@@ -10,6 +10,13 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
 {
     public const string Name = "postgres";
 
+    // A busy backend outlives a killed server and holds its shared memory, which prevents a restart.
+    private const string StopOrphans = """
+        for process in /proc/[0-9]*; do
+            [ "$process/cwd" -ef "$1" ] && [ "$process/exe" -ef "$2" ] && kill -QUIT "${process#/proc/}"
+        done
+        """;
+
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(30);
     private readonly ServerAccount _account = new("postgres");
 
@@ -28,12 +35,12 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        if (instance.Processes.Find(Name) is null)
+        if (!instance.Processes.ComesBack(Name))
         {
             await LaunchAsync(cancellation);
         }
 
-        await ServerStart.WaitAsync(instance, Name, AnswersAsync, () => LaunchAsync(cancellation), cancellation);
+        await ServerStart.WaitAsync(instance, Name, AnswersAsync, cancellation);
     }
 
     public Task StopAsync(CancellationToken cancellation) =>
@@ -54,6 +61,8 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
             LogPath = instance.LogOf(Name),
             WorkingDirectory = "/",
             Environment = new Dictionary<string, string> { ["TZ"] = "UTC" },
+            ComesBack = true,
+            Recovery = _account.Command("sh", "-c", StopOrphans, "sh", data, Path.Combine(programs, "postgres")),
         });
     }
 

@@ -41,6 +41,11 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
         var wanted = given.Absent;
         await DebianPackages.EnsureAsync(wanted, report, cancellation);
         using var alone = await instance.LockAsync(LockName, report, cancellation);
+
+        // A server that waits for its next restart, or that nothing would restart, is started anew.
+        await Task.WhenAll(wanted
+            .Where(server => instance.Processes.Find(server) is null || !instance.Processes.ComesBack(server))
+            .Select(server => StopAsync(server, cancellation)));
         await TakePortsAsync(wanted, cancellation);
         await Task.WhenAll(wanted.Select(StartAsync));
         return new InfrastructureAddresses
@@ -85,10 +90,17 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
         }
     }
 
+    private Task StopAsync(string server, CancellationToken cancellation) => server switch
+    {
+        PostgresServer.Name => _postgres.StopAsync(cancellation),
+        RedisServer.Name => _redis.StopAsync(cancellation),
+        _ => _rabbitMq.StopAsync(cancellation),
+    };
+
     // A port can only move while its server is down; one that runs keeps what it has.
     private async Task TakePortsAsync(IEnumerable<string> wanted, CancellationToken cancellation)
     {
-        foreach (var server in wanted.Where(server => instance.Processes.Find(server) is null))
+        foreach (var server in wanted.Where(server => !instance.Processes.ComesBack(server)))
         {
             if (server == RabbitMqServer.Name)
             {

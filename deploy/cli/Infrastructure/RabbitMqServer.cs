@@ -59,12 +59,12 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        if (instance.Processes.Find(Name) is null)
+        if (!instance.Processes.ComesBack(Name))
         {
             await LaunchAsync(cancellation);
         }
 
-        await ServerStart.WaitAsync(instance, Name, AnswersAsync, () => LaunchAsync(cancellation), cancellation);
+        await ServerStart.WaitAsync(instance, Name, AnswersAsync, cancellation);
     }
 
     public async Task StopAsync(CancellationToken cancellation)
@@ -97,7 +97,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         var folder = await _account.FolderAsync(instance, Name, cancellation);
         WriteSettings(folder);
         await _account.OwnAsync(folder, cancellation);
-        if (instance.Processes.Find(PortMapper) is null)
+        if (!instance.Processes.ComesBack(PortMapper))
         {
             var port = $"{instance.Ports.Known(PortMapper)}";
             Start(PortMapper, ["epmd", "-address", "127.0.0.1", "-port", port], folder);
@@ -112,6 +112,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         Command = _account.Command(command),
         LogPath = instance.LogOf(name),
         WorkingDirectory = folder,
+        ComesBack = true,
         Environment = new Dictionary<string, string>(Variables(folder))
         {
             ["ERL_AFLAGS"] = LoadModules.ReplaceLineEndings(" "),

@@ -12,6 +12,14 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 {
     public const string Name = "redis";
 
+    // Redis exits with 1 if its file ends in an unfinished write. The services restore what is cut off.
+    private const string RepairFile = """
+        [ "$2" = 1 ] && cd "$1/appendonlydir" 2>/dev/null || exit
+        tail -n 1 appendonly.aof.manifest >last.manifest
+        echo y | redis-check-aof --fix last.manifest
+        rm last.manifest
+        """;
+
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
     private readonly ServerAccount _account = new("redis");
 
@@ -20,45 +28,22 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        var isNew = instance.Processes.Find(Name) is null;
+        var isNew = !instance.Processes.ComesBack(Name);
         if (isNew)
         {
             await LaunchAsync(cancellation);
         }
 
-        await WaitAsync(ListensAsync);
+        await ServerStart.WaitAsync(instance, Name, ListensAsync, cancellation);
 
         // It loads its files now. Next to busy services, which all wait for it, it would get a third of a core.
         using var first = isNew && instance.Processes.Find(Name) is { } loading ? new Precedence(loading.Id) : null;
-        await WaitAsync(_ => AnswersAsync());
-
-        Task WaitAsync(Func<CancellationToken, Task<bool>> until) =>
-            ServerStart.WaitAsync(instance, Name, until, () => RelaunchAsync(cancellation), cancellation);
+        await ServerStart.WaitAsync(
+            instance, Name, async token => await ListensAsync(token) && await AnswersAsync(), cancellation);
     }
 
     public Task StopAsync(CancellationToken cancellation) =>
         instance.Processes.StopAsync(Name, OwnProcesses.Terminate, _patience, cancellation);
-
-    // It refuses a file that ends in an unfinished write. The services restore what is cut off.
-    private async Task RelaunchAsync(CancellationToken cancellation)
-    {
-        const string CutOff = """
-            cd "$1/appendonlydir" || exit
-            tail -n 1 appendonly.aof.manifest >last.manifest
-            echo y | redis-check-aof --fix last.manifest
-            rm last.manifest
-            """;
-
-        if (instance.LogTail(Name, lines: 3).Contains("redis-check-aof", StringComparison.Ordinal))
-        {
-            var folder = await _account.FolderAsync(instance, Name, cancellation);
-            var command = _account.Command("sh", "-c", CutOff, "sh", folder);
-            var said = await ExternalCommand.RunAsync(command[0], command.Skip(1), cancellation);
-            await File.AppendAllLinesAsync(instance.LogOf(Name), [said], cancellation);
-        }
-
-        await LaunchAsync(cancellation);
-    }
 
     private async Task LaunchAsync(CancellationToken cancellation)
     {
@@ -73,6 +58,8 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
             LogPath = instance.LogOf(Name),
             WorkingDirectory = folder,
             Environment = new Dictionary<string, string>(),
+            ComesBack = true,
+            Recovery = _account.Command("sh", "-c", RepairFile, "sh", folder),
         });
     }
 
