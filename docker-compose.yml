@@ -1,5 +1,5 @@
 # The whole system in containers.
-#   deploy/compose/secrets.sh        once: generates passwords and API keys
+#   deploy/compose/secrets.sh        generates passwords and API keys; run it again after an update
 #   docker-compose up -d --build     then: console http://127.0.0.1:5108, ingestion http://127.0.0.1:5101
 #   docker-compose down [--volumes]  stops it [and deletes its data]
 # Needs docker-compose 1.29 or `docker compose`. Every port is bound to the loopback address.
@@ -11,6 +11,7 @@ x-logging: &logging
 x-service: &service
   restart: unless-stopped
   logging: *logging
+  env_file: [deploy/settings/services.env]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   depends_on:
@@ -45,10 +46,7 @@ services:
     restart: unless-stopped
     logging: *logging
     shm_size: 256m
-    command: >-
-      postgres -c shared_buffers=256MB -c max_connections=120 -c max_locks_per_transaction=512
-      -c default_statistics_target=20 -c max_wal_size=512MB -c checkpoint_warning=0
-      -c recovery_init_sync_method=syncfs
+    command: postgres -c config_file=/ecom/postgresql.conf
     environment:
       POSTGRES_DB: ecom
       POSTGRES_USER: postgres
@@ -64,6 +62,7 @@ services:
     volumes:
       - postgres:/var/lib/postgresql/data
       - ./deploy/compose/create-roles.sh:/docker-entrypoint-initdb.d/create-roles.sh:ro
+      - ./deploy/settings/postgresql.conf:/ecom/postgresql.conf:ro
     healthcheck:
       # Over TCP: the server that runs the first script listens on a socket only.
       test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "postgres", "-d", "ecom"]
@@ -76,12 +75,13 @@ services:
     restart: unless-stopped
     logging: *logging
     # The image's entry point switches from root to the user redis.
-    command: sh /ecom/redis.sh docker-entrypoint.sh redis-server
+    command: sh /ecom/redis.sh docker-entrypoint.sh redis-server /ecom/redis.conf
     environment:
       REDISCLI_AUTH: "${REDIS_PASSWORD:?run deploy/compose/secrets.sh first}"
     volumes:
       - redis:/data
       - ./deploy/compose/redis.sh:/ecom/redis.sh:ro
+      - ./deploy/settings/redis.conf:/ecom/redis.conf:ro
     healthcheck:
       test: ["CMD-SHELL", "redis-cli ping | grep -q PONG"]
       interval: 3s
@@ -100,7 +100,7 @@ services:
       RABBITMQ_DEFAULT_VHOST: ecom
     volumes:
       - rabbitmq:/var/lib/rabbitmq
-      - ./deploy/compose/rabbitmq.conf:/etc/rabbitmq/conf.d/20-ecom.conf:ro
+      - ./deploy/settings/rabbitmq.conf:/etc/rabbitmq/conf.d/20-ecom.conf:ro
     healthcheck:
       test: ["CMD", "rabbitmq-diagnostics", "-q", "check_port_connectivity"]
       interval: 10s
@@ -111,47 +111,11 @@ services:
     <<: *service
     image: ecom-ingestion
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: ingestion } }
+    env_file: [deploy/settings/services.env, deploy/settings/ingestion.env]
     environment:
       <<: *environment
       ConnectionStrings__Postgres: "Host=postgres;Database=ecom;Username=ecom_ingestion;Password=${INGESTION_DB_PASSWORD};Maximum Pool Size=10"
       Keys__Own: "${INGESTION_KEY:?run deploy/compose/secrets.sh first}"
-      Messaging__Subscribers__0: feature-store-interactions-recorded
-      Messaging__Subscribers__1: feature-store-order-placed
-      Messaging__Subscribers__2: feature-store-order-cancelled
-      Messaging__Subscribers__3: feature-store-order-refunded
-      Messaging__Subscribers__4: feature-store-payment-attempted
-      Messaging__Subscribers__5: feature-store-payment-disputed
-      Messaging__Subscribers__6: feature-store-product-changed
-      Messaging__Subscribers__7: feature-store-customer-identified
-      Messaging__Subscribers__8: feature-store-customer-erased
-      Messaging__Subscribers__9: recommendation-interactions-recorded
-      Messaging__Subscribers__10: recommendation-order-placed
-      Messaging__Subscribers__11: recommendation-product-changed
-      Messaging__Subscribers__12: recommendation-customer-identified
-      Messaging__Subscribers__13: recommendation-customer-erased
-      Messaging__Subscribers__14: forecasting-order-placed
-      Messaging__Subscribers__15: forecasting-order-cancelled
-      Messaging__Subscribers__16: forecasting-product-changed
-      Messaging__Subscribers__17: profiling-interactions-recorded
-      Messaging__Subscribers__18: profiling-order-placed
-      Messaging__Subscribers__19: profiling-order-cancelled
-      Messaging__Subscribers__20: profiling-order-refunded
-      Messaging__Subscribers__21: profiling-product-changed
-      Messaging__Subscribers__22: profiling-customer-identified
-      Messaging__Subscribers__23: profiling-customer-erased
-      Messaging__Subscribers__24: fraud-interactions-recorded
-      Messaging__Subscribers__25: fraud-order-placed
-      Messaging__Subscribers__26: fraud-payment-attempted
-      Messaging__Subscribers__27: fraud-payment-disputed
-      Messaging__Subscribers__28: fraud-customer-identified
-      Messaging__Subscribers__29: fraud-customer-erased
-      Messaging__Subscribers__30: training-product-changed
-      Messaging__Subscribers__31: fraud-order-refunded
-      Messaging__Subscribers__32: feature-store-custom-events-recorded
-      Messaging__Subscribers__33: profiling-custom-events-recorded
-      Messaging__Subscribers__34: fraud-custom-events-recorded
-      Messaging__Subscribers__35: recommendation-custom-events-recorded
-      Messaging__Subscribers__36: recommendation-order-cancelled
     ports: ["127.0.0.1:${INGESTION_PORT:-5101}:8080"]
     volumes: ["./.local/compose/keys.json:/config/keys.json:ro", "ingestion:/data"]
 
@@ -170,13 +134,11 @@ services:
     <<: *service
     image: ecom-training
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: training } }
+    env_file: [deploy/settings/services.env, deploy/settings/training.env]
     environment:
       <<: *environment
       ConnectionStrings__Postgres: "Host=postgres;Database=ecom;Username=ecom_training;Password=${TRAINING_DB_PASSWORD};Maximum Pool Size=10"
       Keys__Own: "${TRAINING_KEY:?run deploy/compose/secrets.sh first}"
-      Messaging__Subscribers__0: recommendation-model-promoted
-      Messaging__Subscribers__1: profiling-model-promoted
-      Messaging__Subscribers__2: fraud-model-promoted
     ports: ["127.0.0.1:${TRAINING_PORT:-5103}:8080"]
     volumes: ["./.local/compose/keys.json:/config/keys.json:ro", "training:/data"]
 
@@ -206,12 +168,11 @@ services:
     <<: *service
     image: ecom-profiling
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: profiling } }
+    env_file: [deploy/settings/services.env, deploy/settings/profiling.env]
     environment:
       <<: *environment
       ConnectionStrings__Postgres: "Host=postgres;Database=ecom;Username=ecom_profiling;Password=${PROFILING_DB_PASSWORD};Maximum Pool Size=10"
       Keys__Own: "${PROFILING_KEY:?run deploy/compose/secrets.sh first}"
-      Messaging__Subscribers__0: recommendation-customer-profile-changed
-      Messaging__Subscribers__1: recommendation-segments-assigned
     ports: ["127.0.0.1:${PROFILING_PORT:-5106}:8080"]
     volumes: ["./.local/compose/keys.json:/config/keys.json:ro", "profiling:/data"]
 

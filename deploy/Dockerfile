@@ -23,9 +23,7 @@ FROM mcr.microsoft.com/dotnet/aspnet:10.0
 WORKDIR /app
 COPY --from=build /out .
 COPY --from=build --chown=1654:1654 /data /data
-# New objects may take 16 MB (in hexadecimal) before they are collected: by default .NET goes by the processor's cache,
-# which many virtual machines do not tell.
-ENV ASPNETCORE_HTTP_PORTS=8080 Storage__Path=/data DOTNET_GCgen0size=4000000
+ENV ASPNETCORE_HTTP_PORTS=8080 Storage__Path=/data
 EXPOSE 8080
 USER 1654
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s --retries=12 \

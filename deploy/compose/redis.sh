@@ -2,8 +2,7 @@
 # Starts Redis in a container with the given command, in its data folder. If it fails, whatever is unfinished at the
 # end of its file is cut off, and it starts once more. See docs/decisions/0018-recovery-as-large-as-the-loss.md.
 run() {
-    "$@" --requirepass "$REDISCLI_AUTH" --appendonly yes --aof-load-truncated no \
-        --auto-aof-rewrite-percentage 200 --rdbcompression no --maxmemory-policy noeviction &
+    "$@" --requirepass "$REDISCLI_AUTH" &
     wait $!
 }
 

@@ -1,81 +1,86 @@
 #!/usr/bin/env bash
-# Generates the passwords and API keys of docker-compose.yml, once: .env, read by Compose, and the files of keys in
-# .local/compose. What exists is kept, and a key for pages is added if it is missing; delete .env and the volumes to
-# start again.
+# Generates the passwords and API keys of docker-compose.yml: .env, which Compose reads, and the key files in
+# .local/compose. When run again, it keeps all secrets and adds what a newer version needs. To start over, delete .env
+# and the volumes.
 set -euo pipefail
 umask 077
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 services=(ingestion feature-store training recommendation forecasting profiling fraud console)
 keys=.local/compose
+newline=$'\n'
 
 random() { od -An -N20 -tx1 /dev/urandom | tr -d ' \n'; }
-variable() { echo "${1^^}_$2" | tr - _; }
+variable() { echo "$1_$2" | tr a-z- A-Z_; }
+json_list() { echo "[\"$1\"]" | sed 's/,/","/g'; }
+get() { sed -n "s/^\(export \)\{0,1\}$1=//p" <<<"$environment" | tail -n 1 | tr -d "\"'\r"; }
+set_if_missing() { [ -n "$(get "$1")" ] || environment+="${environment:+$newline}$1=$2"; }
 
-scopes_of() {
-    case $1 in
-        storefront | importer | simulator) echo '"ingest","read"' ;;
-        browser) echo '"collect"' ;;
-        checkout) echo '"assess"' ;;
-        fraud-team) echo '"fraud","read"' ;;
-        ops) echo '"ops","read"' ;;
-        admin) echo '"admin","ingest","read","assess","fraud","ops"' ;;
-        telemetry) echo '"ingest"' ;;
-        console) echo '"read","fraud","ops"' ;;
-        *) echo '"read"' ;;
-    esac
+# prepend TEXT PATTERN ITEM: makes ITEM the first member of the JSON array or object that PATTERN opens.
+prepend() {
+    [[ $1 =~ $2 ]] || { echo "A key file in $keys is not valid. Nothing was changed." >&2; return 1; }
+    local opening=${BASH_REMATCH[0]} comma=, empty='^[[:space:]]*[]}]'
+    local rest=${1#*"$opening"}
+    [[ ! $rest =~ $empty ]] || comma=
+    printf %s "${1%%"$opening"*}$opening$3$comma$rest"
 }
 
-hashed_key() {
-    local hash origins=
-    hash=$(printf %s "$2" | sha256sum | cut -d ' ' -f 1)
-    [ "$1" != browser ] || origins=',"origins":["http://localhost:*","http://127.0.0.1:*"]'
-    echo "{\"client\":\"$1\",\"sha256\":\"$hash\",\"scopes\":[$(scopes_of "$1")]$origins}"
+add_key() {
+    local entry="\"client\":\"$client\",\"sha256\":\"$hash\",\"scopes\":$(json_list "$scopes")"
+    [ "$rate" = - ] || entry+=",\"requestsPerSecond\":$rate"
+    [ "$origins" = - ] || entry+=",\"origins\":$(json_list "$origins")"
+    hashed=$(prepend "$hashed" '"keys"[^[]*\[' "$newline{$entry}")
+    clear=$(prepend "$clear" '[{]' "$newline\"$client\":\"$key\"")
 }
 
-# Writes into the file itself: the containers hold on to it.
-insert_after_first() {
-    local text
-    text=$(sed "0,/$2/s|$2|&$3,|" "$1")
-    printf '%s\n' "$text" >"$1"
-}
-
-if [ -e .env ]; then
-    echo ".env exists and is kept."
-    if [ -e "$keys/keys.json" ] && ! grep -q '"client": *"browser"' "$keys/keys.json"; then
-        key="browser-$(random)"
-        echo "BROWSER_KEY=$key" >>.env
-        insert_after_first "$keys/clear-keys.json" '{' "\"browser\":\"$key\""
-        insert_after_first "$keys/keys.json" '\[' "$(hashed_key browser "$key")"
-        echo "A key for pages was added: browser."
+# Only the services' own keys gain scopes. A key whose entry was removed stays revoked.
+update_key() {
+    local pattern="[{][^{}]*\"$hash\"[^{}]*[}]" before entry scope
+    [[ $hashed =~ $pattern ]] || return 0
+    before=${BASH_REMATCH[0]} entry=${BASH_REMATCH[0]}
+    if [[ " ${services[*]} " == *" $client "* ]]; then
+        for scope in ${scopes//,/ }; do
+            pattern="\"scopes\"[^]]*\"$scope\""
+            [[ $entry =~ $pattern ]] || entry=$(prepend "$entry" '"scopes"[^[]*\[' "\"$scope\"")
+        done
     fi
-    exit 0
+    if [[ $rate != - && $entry != *'"requestsPerSecond"'* ]]; then
+        entry=$(prepend "$entry" '[{]' "\"requestsPerSecond\":$rate")
+    fi
+    [ "$entry" = "$before" ] || echo "Updated the key of $client."
+    hashed=${hashed%%"$before"*}$entry${hashed#*"$before"}
+}
+
+environment='' hashed='{"keys":[]}' clear='{}' has_keys=false
+[ ! -e .env ] || environment=$(<.env)
+if [ -n "$(get PRIVACY_HASH_KEY)" ] && [ -e "$keys/keys.json" ]; then
+    hashed=$(<"$keys/keys.json") has_keys=true
+    [ ! -e "$keys/clear-keys.json" ] || clear=$(<"$keys/clear-keys.json")
 fi
 
-mkdir -p "$keys"
-environment=$(mktemp .env.XXXXXX)
-trap 'rm -f "$environment"' EXIT
-for name in POSTGRES REDIS RABBITMQ; do
-    echo "${name}_PASSWORD=$(random)" >>"$environment"
+for server in POSTGRES REDIS RABBITMQ; do
+    set_if_missing "${server}_PASSWORD" "$(random)"
 done
-echo "PRIVACY_HASH_KEY=$(random | base64 -w 0)" >>"$environment"
+set_if_missing PRIVACY_HASH_KEY "$(random | base64)"
 for service in "${services[@]}"; do
-    echo "$(variable "$service" DB_PASSWORD)=$(random)" >>"$environment"
+    set_if_missing "$(variable "$service" DB_PASSWORD)" "$(random)"
 done
 
-hashed=() clear=()
-for client in storefront browser checkout fraud-team ops admin importer simulator telemetry "${services[@]}"; do
-    key="$client-$(random)"
-    echo "$(variable "$client" KEY)=$key" >>"$environment"
-    hashed+=("$(hashed_key "$client" "$key")")
-    clear+=("\"$client\":\"$key\"")
-done
+while read -r client scopes rate origins; do
+    name=$(variable "$client" KEY)
+    existing=$(get "$name")
+    key=${existing:-$client-$(random)}
+    hash=$(printf %s "$key" | sha256sum | cut -d ' ' -f 1)
+    set_if_missing "$name" "$key"
+    if $has_keys && [ -n "$existing" ]; then update_key; else add_key; fi
+done < <(grep '^[a-z]' deploy/settings/keys.txt)
 
-join() { local IFS=,; echo "$*"; }
-echo "{$(join "${clear[@]}")}" >"$keys/clear-keys.json"
-# Hashes of long random keys may be read by the services' user, who is not the owner.
-echo "{\"keys\":[$(join "${hashed[@]}")]}" >"$keys/keys.json"
+mkdir -p "$keys"
+printf '%s\n' "$clear" >"$keys/clear-keys.json"
+# Written in place, because the containers mount this file. It holds only hashes, which the services' user must read.
+printf '%s\n' "$hashed" >"$keys/keys.json"
 chmod 755 .local "$keys"
 chmod 644 "$keys/keys.json"
-mv "$environment" .env
-echo "Written: .env and $keys. The clear API keys are in $keys/clear-keys.json."
+printf '%s\n' "$environment" >.env.new
+cmp -s .env.new .env && rm .env.new || mv .env.new .env
+echo ".env and $keys are up to date. The API keys are in $keys/clear-keys.json."

@@ -160,27 +160,13 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         Math.Clamp(durable ? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 12 / 1_048_576 : 0, 256, 2_048);
 
     private string Settings() => $"""
+        {DeploymentFiles.ReadText("postgresql.conf")}
         listen_addresses = '127.0.0.1'
         port = {instance.Ports.Known(Name)}
         unix_socket_directories = ''
         password_encryption = 'scram-sha-256'
-        max_connections = {(durable ? 120 : 400)}
+        {(durable ? "" : "max_connections = 400")}
         shared_buffers = '{BufferMegabytes}MB'
-        work_mem = '16MB'
-        maintenance_work_mem = '128MB'
-        # After a crash this much is replayed, at most: 2 GB took nearly a minute.
-        max_wal_size = '512MB'
-        checkpoint_warning = 0
-        recovery_init_sync_method = syncfs
-        # The raw log has a partition a day: a query over years locks thousands of tables.
-        max_locks_per_transaction = 512
-        jit = off
-        # Growing tables are analysed again and again: the default sample took a fifth of its time in imports.
-        default_statistics_target = 20
-        timezone = 'UTC'
-        log_timezone = 'UTC'
-        lc_messages = 'C'
-        log_checkpoints = off
         # Tests make hundreds of short-lived databases, and analyse those whose plans they check.
         autovacuum = {(durable ? "on" : "off")}
         fsync = {(durable ? "on" : "off")}

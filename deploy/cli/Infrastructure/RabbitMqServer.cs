@@ -20,9 +20,6 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
 
     public const string User = "ecom";
 
-    /// <summary>Size of the write-ahead log, all of which is read at every start. The default is 512 MB.</summary>
-    public const int LogBytes = 32 * 1024 * 1024;
-
     private const string ManagementPort = "rabbitmq-management";
     private const string DistributionPort = "rabbitmq-distribution";
 
@@ -159,7 +156,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
             log.file = false
             vm_memory_high_watermark.relative = 0.25
             disk_free_limit.absolute = 200MB
-            raft.wal_max_size_bytes = {LogBytes}
+            {DeploymentFiles.ReadText("rabbitmq.conf")}
 
             """
             + (management ? ManagementSettings() : ""));

@@ -102,16 +102,8 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
         daemonize no
         # The title would be written over the environment, by which the process is found.
         set-proc-title no
-        appendonly {(durable ? "yes" : "no")}
-        appendfsync everysec
-        # By itself it would leave half a transaction in the file, and execute that at the next start.
-        aof-load-truncated no
-        # Writing the file again takes a core for seconds: seldom, and without packing it.
-        auto-aof-rewrite-percentage 200
-        rdbcompression no
-        save ""
-        maxmemory-policy noeviction
-        databases {(durable ? 16 : 512)}
+        {DeploymentFiles.ReadText("redis.conf")}
+        {(durable ? "" : "appendonly no\ndatabases 512")}
         {moreSettings}
 
         """;

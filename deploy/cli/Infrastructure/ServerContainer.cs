@@ -26,7 +26,8 @@ internal sealed record ServerContainer
         Environment = new() { ["POSTGRES_PASSWORD"] = instance.Secret(PostgresServer.Name) },
         Arguments =
         [
-            "-c", "shared_buffers=256MB", "-c", "max_connections=120", "-c", "max_locks_per_transaction=512",
+            .. DeploymentFiles.ReadSettings("postgresql.conf")
+                .SelectMany(setting => new[] { "-c", $"{setting.Key}={setting.Value}" }),
         ],
         Answers = server.AnswersAsync,
     };
@@ -38,7 +39,12 @@ internal sealed record ServerContainer
         Port = 6379,
         DataPath = "/data",
         Environment = new() { ["REDISCLI_AUTH"] = instance.Secret(RedisServer.Name) },
-        Arguments = ["sh", "-c", ReadRedisScript(), "sh", "docker-entrypoint.sh", "redis-server"],
+        Arguments =
+        [
+            "sh", "-c", DeploymentFiles.ReadText("redis.sh"), "sh", "docker-entrypoint.sh", "redis-server",
+            .. DeploymentFiles.ReadSettings("redis.conf", ' ')
+                .SelectMany(setting => new[] { $"--{setting.Key}", setting.Value }),
+        ],
         Answers = _ => server.AnswersAsync(),
     };
 
@@ -55,19 +61,13 @@ internal sealed record ServerContainer
             ["RABBITMQ_DEFAULT_VHOST"] = RabbitMqServer.VirtualHost,
         },
 
-        // Only a file can set it.
+        // RabbitMQ takes these settings only from a file.
         Arguments =
         [
             "sh", "-c",
-            $"echo 'raft.wal_max_size_bytes = {RabbitMqServer.LogBytes}' >/etc/rabbitmq/conf.d/20-ecom.conf"
-                + " && exec docker-entrypoint.sh rabbitmq-server",
+            "echo \"$0\" >/etc/rabbitmq/conf.d/20-ecom.conf && exec docker-entrypoint.sh rabbitmq-server",
+            DeploymentFiles.ReadText("rabbitmq.conf"),
         ],
         Answers = server.AnswersAsync,
     };
-
-    private static string ReadRedisScript()
-    {
-        using var script = new StreamReader(typeof(ServerContainer).Assembly.GetManifestResourceStream("redis.sh")!);
-        return script.ReadToEnd();
-    }
 }

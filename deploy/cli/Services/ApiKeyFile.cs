@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Ecom.Cli.Infrastructure;
@@ -24,40 +25,14 @@ internal sealed record HashedKey
     public IReadOnlyList<string>? Origins { get; init; }
 }
 
-internal sealed record HashedKeys
-{
-    public IReadOnlyList<HashedKey> Keys { get; init; } = [];
-}
-
 /// <summary>Makes API keys: hashed for the services, in clear text for the owner of the instance.</summary>
 internal static class ApiKeyFile
 {
     /// <summary>Client whose key the services send their traces, metrics and logs with.</summary>
     public const string Telemetry = "telemetry";
 
-    private const string Pages = "browser";
     private const string HashedFile = "config/keys.json";
     private const string ClearFile = "secrets/keys.json";
-
-    // Bulk senders are not to be held back by the limit that protects a shop's front.
-    private const int BulkRequestsPerSecond = 100_000;
-
-    // The owner adds the shop's address.
-    private static readonly string[] _ownMachine = ["http://localhost:*", "http://127.0.0.1:*"];
-
-    private static readonly (string Client, string[] Scopes, int? RequestsPerSecond)[] _clients =
-    [
-        ("storefront", ["ingest", "read"], null),
-        (Pages, ["collect"], null),
-        ("checkout", ["assess"], null),
-        ("fraud-team", ["fraud", "read"], null),
-        ("ops", ["ops", "read"], null),
-        ("admin", ["admin", "ingest", "read", "assess", "fraud", "ops"], null),
-        ("importer", ["ingest", "read"], BulkRequestsPerSecond),
-        ("simulator", ["ingest", "read"], BulkRequestsPerSecond),
-        (Telemetry, ["ingest"], BulkRequestsPerSecond),
-        .. ServiceDefinition.All.Select(service => (service.Name, ScopesOf(service), (int?)BulkRequestsPerSecond)),
-    ];
 
     public static string HashedPath(InstanceDirectory instance) => Path.Combine(instance.Root, HashedFile);
 
@@ -75,13 +50,15 @@ internal static class ApiKeyFile
     public static IReadOnlyDictionary<string, string> Ensure(InstanceDirectory instance, Action<string>? report = null)
     {
         var clear = Read(instance);
-        var before = instance.Load<HashedKeys>(HashedFile)?.Keys;
+        var before = instance.Load<KeyFile>(HashedFile) is { } file ? file.Keys ?? [] : null;
         var hashed = before?.ToList() ?? [];
-        foreach (var (client, scopes, requestsPerSecond) in _clients)
+        foreach (var line in DeploymentFiles.ReadLines("keys.txt"))
         {
+            var columns = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+            var (client, scopes, rate, origins) = (columns[0], columns[1], columns[2], columns[3]);
             if (clear.TryGetValue(client, out var key) && before is not null)
             {
-                if (before.Any(known => known.Sha256.Equals(HashOf(key), StringComparison.OrdinalIgnoreCase)))
+                if (before.Any(entry => $"{entry}".Contains(HashOf(key), StringComparison.OrdinalIgnoreCase)))
                 {
                     continue;
                 }
@@ -95,9 +72,9 @@ internal static class ApiKeyFile
             {
                 Client = client,
                 Sha256 = HashOf(clear[client]),
-                Scopes = scopes,
-                RequestsPerSecond = requestsPerSecond,
-                Origins = client == Pages ? _ownMachine : null,
+                Scopes = scopes.Split(','),
+                RequestsPerSecond = rate == "-" ? null : int.Parse(rate, CultureInfo.InvariantCulture),
+                Origins = origins == "-" ? null : origins.Split(','),
             });
         }
 
@@ -105,7 +82,7 @@ internal static class ApiKeyFile
         if (hashed.Count != before?.Count)
         {
             instance.Save(ClearFile, clear);
-            instance.Save(HashedFile, new HashedKeys { Keys = hashed });
+            instance.Save(HashedFile, new KeyFile(hashed));
         }
 
         return clear;
@@ -117,12 +94,6 @@ internal static class ApiKeyFile
 
     private static string HashOf(string key) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
 
-    // The console shows and operates what belongs to all the others.
-    private static string[] ScopesOf(ServiceDefinition service) => service.Name switch
-    {
-        "console" => ["read", "fraud", "ops"],
-        // The feature store streams whole histories to operators only.
-        "training" => ["read", "ops"],
-        _ => ["read"],
-    };
+    // Entries stay raw JSON, so that a mistyped one is no error here and no field is lost. The services validate them.
+    private sealed record KeyFile(IReadOnlyList<object?>? Keys);
 }

@@ -1,3 +1,5 @@
+using Ecom.Cli.Infrastructure;
+
 namespace Ecom.Cli.Services;
 
 /// <summary>What is known of a service without running it.</summary>
@@ -25,4 +27,9 @@ internal sealed record ServiceDefinition(string Name, string Key)
     public string Schema => Name.Replace('-', '_');
 
     public string Role => "ecom_" + Schema;
+
+    /// <summary>Reads the environment variables from deploy/settings, which Compose passes too.</summary>
+    public IEnumerable<KeyValuePair<string, string>> ReadSettings() => new[] { "services.env", $"{Name}.env" }
+        .Where(DeploymentFiles.Exists)
+        .SelectMany(file => DeploymentFiles.ReadSettings(file));
 }

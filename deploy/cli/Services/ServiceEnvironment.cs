@@ -18,10 +18,6 @@ internal sealed class ServiceEnvironment(
 
     private const string Collector = "OTEL_EXPORTER_OTLP_ENDPOINT";
 
-    // 64 MB, in hexadecimal. By default .NET goes by the processor's cache, which many virtual machines do not tell:
-    // then it collects every 2 MB, which took a quarter of the services' processor time.
-    private const string NewObjects = "4000000";
-
     public static Uri AddressOf(InstanceDirectory instance, ServiceDefinition service) =>
         new($"http://127.0.0.1:{instance.Ports.Known(service.Name)}");
 
@@ -76,7 +72,6 @@ internal sealed class ServiceEnvironment(
         {
             ["ASPNETCORE_URLS"] = Trimmed(AddressOf(instance, service)),
             ["ASPNETCORE_ENVIRONMENT"] = "Production",
-            ["DOTNET_GCgen0size"] = NewObjects,
             ["ConnectionStrings__Postgres"] = postgresByService[service.Name],
             ["ConnectionStrings__Redis"] = addresses.Redis,
             ["ConnectionStrings__RabbitMq"] = addresses.RabbitMq.AbsoluteUri,
@@ -92,9 +87,9 @@ internal sealed class ServiceEnvironment(
             variables[$"Services__{other.Key}"] = Trimmed(AddressOf(instance, other));
         }
 
-        foreach (var (position, queue) in Subscribers.Of(service.Name).Index())
+        foreach (var (name, value) in service.ReadSettings())
         {
-            variables[$"Messaging__Subscribers__{position}"] = queue;
+            variables[name] = value;
         }
 
         return variables;

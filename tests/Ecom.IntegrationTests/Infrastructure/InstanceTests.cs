@@ -196,4 +196,9 @@ public sealed class InstanceTests : IDisposable
         WorkingDirectory = instance.Root,
         Environment = new Dictionary<string, string>(),
     });
+
+    private sealed record HashedKeys
+    {
+        public IReadOnlyList<HashedKey> Keys { get; init; } = [];
+    }
 }

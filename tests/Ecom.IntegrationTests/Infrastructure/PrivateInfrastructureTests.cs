@@ -12,6 +12,7 @@ namespace Ecom.IntegrationTests.Infrastructure;
 public sealed class PrivateInfrastructureTests : IAsyncLifetime
 {
     private const int Kill = 9;
+    private const int MaxLogBytes = 32 * 1024 * 1024;
     private const string Patience = ",connectTimeout=60000,asyncTimeout=60000";
 
     private readonly InstanceDirectory _instance =
@@ -62,7 +63,7 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
         var quorum = new Dictionary<string, object?> { ["x-queue-type"] = "quorum" };
         await channel.QueueDeclareAsync("busy", durable: true, exclusive: false, autoDelete: false, quorum);
 
-        var body = new byte[RabbitMqServer.LogBytes / 32];
+        var body = new byte[MaxLogBytes / 32];
         for (var sent = 0; sent < 80; sent++)
         {
             await channel.BasicPublishAsync(string.Empty, "busy", body);
@@ -71,7 +72,7 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
         var folder = new DirectoryInfo(Path.Combine(_instance.Root, RabbitMqServer.Name));
         await Eventually.BeTrueAsync(() => Task.FromResult(
             folder.GetFiles("*.wal", SearchOption.AllDirectories).Sum(file => file.Length)
-                is > 0 and <= RabbitMqServer.LogBytes));
+                is > 0 and <= MaxLogBytes));
     }
 
     public async Task DisposeAsync()

@@ -78,6 +78,7 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
         var start = new ProcessStartInfo("sh",
         [
             Path.Combine(Repository.Root, "deploy/compose/redis.sh"), DebianPackages.RedisProgram,
+            Path.Combine(Repository.Root, "deploy/settings/redis.conf"),
             "--port", "0", "--unixsocket", "socket", "--logfile", "log",
         ])
         {

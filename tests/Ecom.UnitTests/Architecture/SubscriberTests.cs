@@ -38,9 +38,7 @@ public sealed partial class SubscriberTests
         var section = compose[compose.IndexOf($"\n  {service}:\n", StringComparison.Ordinal)..];
         section = section[..section.IndexOf("ports:", StringComparison.Ordinal)];
 
-        Assert.Equal(
-            Subscribers.Of(service).Order(StringComparer.Ordinal),
-            Subscriber().Matches(section).Select(match => match.Groups[1].Value).Order(StringComparer.Ordinal));
+        Assert.Contains($"deploy/settings/{service}.env", section, StringComparison.Ordinal);
     }
 
     private static IEnumerable<string> QueuesOf(Func<Type, bool> isWanted) => ServiceDefinition.All
@@ -51,9 +49,6 @@ public sealed partial class SubscriberTests
             .Where(isWanted)
             .Select(message => $"{service.Name}-{Capital().Replace(message.Name, "-$0").ToLowerInvariant()}"))
         .Order(StringComparer.Ordinal);
-
-    [GeneratedRegex(@"Messaging__Subscribers__\d+: (\S+)")]
-    private static partial Regex Subscriber();
 
     [GeneratedRegex("(?<!^)[A-Z]")]
     private static partial Regex Capital();

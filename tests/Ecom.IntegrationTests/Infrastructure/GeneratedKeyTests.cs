@@ -1,0 +1,85 @@
+using System.Text.Json.Nodes;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Infrastructure;
+
+/// <summary>Tests the key files that <c>./ecom up</c> and Compose's <c>secrets.sh</c> write.</summary>
+public sealed class GeneratedKeyTests : IDisposable
+{
+    private readonly InstanceDirectory _instance = new(Directory.CreateTempSubdirectory("ecom-keys-").FullName);
+
+    private string ComposeKeys => Path.Combine(_instance.Root, ".local/compose/keys.json");
+
+    public void Dispose() => Directory.Delete(_instance.Root, recursive: true);
+
+    [Fact]
+    public async Task Compose_and_the_command_give_each_client_the_same_rights()
+    {
+        ApiKeyFile.Ensure(_instance);
+        await RunScriptAsync();
+
+        Assert.Equal(Describe(ApiKeyFile.HashedPath(_instance)), Describe(ComposeKeys));
+        Assert.Contains("""training ["ops","read"] 100000 """, Describe(ComposeKeys));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_script_repairs_an_older_key_file_and_keeps_the_owners_changes(bool isIndented)
+    {
+        await RunScriptAsync();
+        var secrets = await File.ReadAllTextAsync(Path.Combine(_instance.Root, ".env"));
+        var keys = Read(ComposeKeys);
+        JsonObject Find(string client) => keys.Single(key => (string?)key!["client"] == client)!.AsObject();
+        Find("training")["scopes"] = new JsonArray("read");
+        Find("training").Remove("requestsPerSecond");
+        Find("storefront")["scopes"] = new JsonArray("ingest");
+        Find("importer")["requestsPerSecond"] = 7;
+        keys.Remove(Find("ops"));
+        keys.Add(JsonNode.Parse("""{"client":"partner","sha256":"00","scopes":["read"]}"""));
+        await File.WriteAllTextAsync(ComposeKeys, isIndented ? keys.Root.ToString() : keys.Root.ToJsonString());
+        var before = Describe(ComposeKeys);
+
+        await RunScriptAsync();
+
+        Assert.Equal(["""training ["ops","read"] 100000 """], Describe(ComposeKeys).Except(before));
+        Assert.Equal(before.Length, Describe(ComposeKeys).Length);
+        Assert.Equal(secrets, await File.ReadAllTextAsync(Path.Combine(_instance.Root, ".env")));
+    }
+
+    [Theory]
+    [InlineData("""{"client":"partner","hash":"00","scopes":["read"]}""")]
+    [InlineData("""{"client":"partner","sha256":"00","scopes":"read"}""")]
+    [InlineData("""{"client":"partner","sha256":"00","scopes":["read"],"expiresAt":"2020-01-01T00:00:00Z"}""")]
+    [InlineData("null")]
+    public void The_command_adds_its_keys_and_leaves_any_other_entry_unchanged(string entry)
+    {
+        var path = _instance.WritePrivate("config/keys.json", $$"""{"keys":[{{entry}}]}""");
+
+        var generated = ApiKeyFile.Ensure(_instance);
+
+        Assert.True(JsonNode.DeepEquals(JsonNode.Parse(entry), Read(path)[0]));
+        Assert.Equal(generated.Count + 1, Read(path).Count);
+    }
+
+    private static JsonArray Read(string path) => JsonNode.Parse(File.ReadAllText(path))!["keys"]!.AsArray();
+
+    private static string[] Describe(string path) =>
+    [
+        .. Read(path).Select(key => $"{key!["client"]} {key["scopes"]!.ToJsonString()} {key["requestsPerSecond"]} "
+            + key["origins"]?.ToJsonString()).Order(StringComparer.Ordinal),
+    ];
+
+    private async Task RunScriptAsync()
+    {
+        var deploy = Path.Combine(_instance.Root, "deploy");
+        foreach (var folder in new[] { "compose", "settings" })
+        {
+            ProgramCopy.Update(Path.Combine(Repository.Root, "deploy", folder), Path.Combine(deploy, folder));
+        }
+
+        await ExternalCommand.RunAsync(Path.Combine(deploy, "compose/secrets.sh"), [], default);
+    }
+}
