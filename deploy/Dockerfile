@@ -7,7 +7,7 @@ COPY deploy/services.slnf deploy/
 COPY shared shared
 COPY services services
 # All services at once, before SERVICE is known: the eight images share this layer.
-RUN DOTNET_TieredPGO=0 dotnet build deploy/services.slnf -c Release -v q --nologo
+RUN DOTNET_TieredPGO=0 dotnet build deploy/services.slnf -c Release -v q --nologo -p:RunAnalyzers=false
 
 ARG SERVICE
 # Assemblies are named after projects; the start script spares the final image the name.
@@ -20,6 +20,10 @@ RUN dotnet publish "services/$SERVICE" -c Release --no-build --nologo -o /out \
     && mkdir /data
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
+# LightGBM needs OpenMP.
+RUN apt-get update -qq \
+    && apt-get install -qq -y --no-install-recommends libgomp1 \
+    && rm -rf /var/lib/apt/lists/*
 WORKDIR /app
 COPY --from=build /out .
 COPY --from=build --chown=1654:1654 /data /data

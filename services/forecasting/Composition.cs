@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Trees;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Endpoints;
 using Ecom.Forecasting.Jobs;
@@ -5,6 +6,7 @@ using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Storage;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.Forecasting;
 
@@ -47,6 +49,12 @@ internal static class Composition
         builder.Services.AddSingleton<ForecastUpdates>();
         builder.Services.AddHostedService<ForecastJob>();
         builder.Services.AddReplenishment();
+        builder.Services.AddHealthChecks().AddCheck(
+            "lightgbm",
+            () => LightGbmRuntime.IsAvailable
+                ? HealthCheckResult.Healthy()
+                : HealthCheckResult.Degraded($"{LightGbmRuntime.UnavailableMessage} Forecasts use the other methods."),
+            tags: ["ready"]);
     }
 
     public static void MapForecasting(this WebApplication app)

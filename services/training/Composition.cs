@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Trees;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Messaging;
@@ -8,6 +9,7 @@ using Ecom.Training.Jobs;
 using Ecom.Training.Registry;
 using Ecom.Training.Runs;
 using Ecom.Training.Storage;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.Training;
 
@@ -41,6 +43,13 @@ internal static class Composition
         }
 
         builder.Services.AddHostedService<RetrainJob>();
+        builder.Services.AddHealthChecks().AddCheck(
+            "lightgbm",
+            () => LightGbmRuntime.IsAvailable
+                ? HealthCheckResult.Healthy()
+                : HealthCheckResult.Degraded($"{LightGbmRuntime.UnavailableMessage} Tree models cannot be trained."),
+            tags: ["ready"]);
+        builder.Services.AddSingleton<TorchCheck>().AddHealthChecks().AddCheck<TorchCheck>("libtorch", tags: ["watch"]);
         return builder;
     }
 

@@ -7,6 +7,11 @@ if (args is ["train", ..])
     return await TrainingChild.RunAsync();
 }
 
+if (args is [TorchCheck.Command])
+{
+    return TorchCheck.Run();
+}
+
 var builder = WebApplication.CreateBuilder(args);
 builder.AddTraining();
 var app = builder.Build();

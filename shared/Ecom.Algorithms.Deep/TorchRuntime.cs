@@ -66,7 +66,8 @@ public static class TorchRuntime
         throw new TorchUnavailableException(string.Join(' ', reasons));
     }
 
-    private static string[] DefaultDirectories()
+    /// <summary>The folders that are tried when none is configured.</summary>
+    public static string[] DefaultDirectories()
     {
         var built = typeof(TorchRuntime).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
             .First(one => one.Key == "TorchDirectory").Value!;

@@ -74,7 +74,9 @@ public sealed class DemandLearning
         }
     }
 
-    /// <summary>Learns. No trees are kept if there is too little, or if simpler methods were better of late.</summary>
+    /// <summary>
+    /// Fits the model. It has no trees if data is scarce, simpler methods did better, or LightGBM is unavailable.
+    /// </summary>
     /// <param name="judgedDays">Last days that back-tests forecast.</param>
     /// <param name="cancellation">Stops it before the first tree.</param>
     public DemandModel Fit(int judgedDays, CancellationToken cancellation = default)
@@ -84,7 +86,7 @@ public sealed class DemandLearning
             return new DemandModel(_newProducts, _ => null);
         }
 
-        if (TreesFor(sizes, judgedDays, cancellation) is var (all, before))
+        if (LightGbmRuntime.IsAvailable && TreesFor(sizes, judgedDays, cancellation) is var (all, before))
         {
             return new DemandModel(
                 _newProducts, product => new BoostedMean(product, new DemandRow(product, sizes, _offers), all, before));

@@ -95,6 +95,11 @@ public static class GradientBoosting
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.Models);
+        if (!LightGbmRuntime.IsAvailable)
+        {
+            throw new LightGbmUnavailableException();
+        }
+
         var seeds = Enumerable.Range(options.Seed, options.Models);
         return options.Models == 1
             ? fit(options)

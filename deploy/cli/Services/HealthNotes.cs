@@ -7,12 +7,12 @@ namespace Ecom.Cli.Services;
 /// <summary>What an answer of <c>/health/ready</c> says about a service that may well be ready.</summary>
 /// <param name="Rebuild">How far a rebuild is; null if none runs.</param>
 /// <param name="Jobs">Background work that is failing; null if none is.</param>
-/// <param name="Warning">A setting that does not fit the stored data; null if all do.</param>
+/// <param name="Warning">A problem with the installation that an operator should fix, or null.</param>
 internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, string? Warning)
 {
     public static HealthNotes Of(JsonNode? health)
     {
-        return new HealthNotes(Describe("rebuild"), Describe("jobs"), Describe("currency"));
+        return new HealthNotes(Describe("rebuild"), Describe("jobs"), Describe("currency") ?? Describe("lightgbm"));
 
         string? Describe(string name) =>
             (string?)health.Rows().FirstOrDefault(check => (string?)check["name"] == name)?["description"];

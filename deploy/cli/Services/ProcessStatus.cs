@@ -27,7 +27,7 @@ internal sealed record ProcessStatus
     /// <summary>Background work that is failing, in the service's words; null if none is.</summary>
     public string? Failing { get; init; }
 
-    /// <summary>A setting that does not fit the stored data, in the service's words; null if all do.</summary>
+    /// <summary>A problem with the installation that an operator should fix, or null.</summary>
     public string? Warning { get; init; }
 
     public long MemoryBytes { get; init; }

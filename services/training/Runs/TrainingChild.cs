@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using Ecom.Algorithms.Trees;
 using Ecom.Training.Data;
 using Ecom.Training.Trainers;
 
@@ -34,7 +35,8 @@ internal static class TrainingChild
             progress.Finish(await TrainAsync(task, progress));
             return 0;
         }
-        catch (Exception error) when (error is TrainingException or TrainerOptionsException)
+        catch (Exception error) when (error
+            is TrainingException or TrainerOptionsException or LightGbmUnavailableException)
         {
             progress.Fail(error.Message);
         }

@@ -26,7 +26,7 @@ internal sealed class TrainingProcess(
     public async Task<TrainingProcessEnd> RunAsync(
         TrainingTask task, Action<TrainingReport> onReport, LogTail log, CancellationToken cancellation)
     {
-        using var process = Process.Start(StartOf(task.RunId))
+        using var process = Process.Start(CreateStartInfo("train", "--run", task.RunId.ToString()))
             ?? throw new InvalidOperationException("The training process did not start.");
         try
         {
@@ -42,13 +42,13 @@ internal sealed class TrainingProcess(
         }
     }
 
-    private ProcessStartInfo StartOf(Guid runId)
+    /// <summary>Describes a child process of this service's program, without the servers' passwords.</summary>
+    public ProcessStartInfo CreateStartInfo(params string[] arguments)
     {
         // The host that runs this process, wherever it is installed; under a test this process is not the service.
         var dotnet = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../../dotnet"));
-        var start = new ProcessStartInfo(dotnet)
+        var start = new ProcessStartInfo(dotnet, [typeof(TrainingProcess).Assembly.Location, .. arguments])
         {
-            ArgumentList = { typeof(TrainingProcess).Assembly.Location, "train", "--run", runId.ToString() },
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

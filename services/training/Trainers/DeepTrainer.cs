@@ -46,7 +46,7 @@ internal abstract class DeepTrainer : RecommenderTrainer
         RecommenderData data, TrainerOptions options, Action<double, string> onEpoch, CancellationToken cancellation);
 
     // To compute on one thread: with more the same seed would not give the same bytes.
-    private static void LoadTorch()
+    public static void LoadTorch()
     {
         try
         {

@@ -1,6 +1,9 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
+using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Training;
@@ -36,6 +39,10 @@ public sealed class DeepRunTests(Backends backends) : IClassFixture<Backends>
         var error = failed.GetProperty("error").GetString();
         Assert.Contains("libtorch, which cannot be loaded here", error, StringComparison.Ordinal);
         Assert.Contains("Training:TorchPath", error, StringComparison.Ordinal);
+        var health = training.Service.Services.GetRequiredService<HealthCheckService>();
+        await Eventually.ReadAsync(
+            () => health.CheckHealthAsync(check => check.Name == "libtorch"),
+            report => report.Status == HealthStatus.Degraded);
         Directory.Delete(broken, recursive: true);
     }
 
