@@ -24,7 +24,14 @@ internal static class TestCommand
             HelpName = "COMMIT",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var command = new Command("test", "Builds everything and runs all tests.") { filter, changed, unit, keep };
+        var system = new Option<bool>("--system")
+        {
+            Description = "Only the slow whole-system tests, which other runs leave out. Needs Docker with Compose.",
+        };
+        var command = new Command("test", "Builds everything and runs the tests.")
+        {
+            filter, changed, unit, system, keep,
+        };
         command.SetAction(async (parsed, cancellation) =>
         {
             InstalledPackage.RequireSources("test");
@@ -32,7 +39,7 @@ internal static class TestCommand
                 ? new TestSelection(parsed.GetValue(filter), Classes: null)
                 : await TestSelection.OfChangesAsync(parsed.GetValue(filter), parsed.GetValue(changed), cancellation);
             return await RunAsync(
-                selection,
+                selection with { IsSystem = parsed.GetValue(system) },
                 unit: parsed.GetValue(unit) || !selection.Has(IntegrationTests),
                 parsed.GetValue(keep),
                 cancellation);
@@ -57,11 +64,15 @@ internal static class TestCommand
                 // The servers are installed and started meanwhile: that is mostly waiting.
                 report("building everything");
                 var building = ReleaseBuild.RunAsync(Path.Combine(Repository.Root, "Ecom.sln"), cancellation);
-                var starting = unit ? null : TestInfrastructure.StartAsync(report, cancellation);
+                var starting = unit || selection.IsSystem ? null : TestInfrastructure.StartAsync(report, cancellation);
                 await Task.WhenAll(building, starting ?? Task.CompletedTask);
                 addresses = starting is null ? null : await starting;
             });
-            counts += await TestAsync(UnitTests, selection, addresses: null, cancellation);
+            if (!selection.IsSystem)
+            {
+                counts += await TestAsync(UnitTests, selection, addresses: null, cancellation);
+            }
+
             if (!unit)
             {
                 counts += await TestAsync(IntegrationTests, selection, addresses, cancellation);
@@ -90,8 +101,8 @@ internal static class TestCommand
         [
             "test", Path.Combine(Repository.Root, "tests", project), "-c", "Release", "--no-build", "--nologo",
             "--logger", $"trx;LogFileName={project}.trx", "--results-directory", results,
-            "--blame-hang-timeout", "10m", "--blame-hang-dump-type", "none",
-            .. selection.FilterOf(project) is { } filter ? ["--filter", filter] : Array.Empty<string>(),
+            "--blame-hang-timeout", selection.IsSystem ? "30m" : "10m", "--blame-hang-dump-type", "none",
+            "--filter", selection.FilterOf(project),
 
             // Some unit tests wait for a timer or for each other: one more than there are cores keeps those busy.
             .. project == UnitTests

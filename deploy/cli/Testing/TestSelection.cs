@@ -16,6 +16,9 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
     /// <summary>Those of the classes whose own file has changed.</summary>
     public IReadOnlyList<string> Edited { get; init; } = [];
 
+    /// <summary>Selects the slow whole-system tests instead of all the others.</summary>
+    public bool IsSystem { get; init; }
+
     /// <summary>The tests that can reach what differs from a commit.</summary>
     /// <param name="filter">Narrows the choice further.</param>
     /// <param name="commit">By default the last one that the upstream branch has too, else the last one.</param>
@@ -43,17 +46,18 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
     /// <summary>Whether anything of a test project is to run.</summary>
     public bool Has(string project) => Classes is null || NamesOf(project).Any();
 
-    /// <summary>The filter for a run of one test project; null for all of it.</summary>
-    public string? FilterOf(string project)
+    /// <summary>The filter for a run of one test project.</summary>
+    public string FilterOf(string project)
     {
+        var wanted = (IsSystem ? "(Category=System)" : "(Category!=System)") + (Filter is null ? "" : $"&({Filter})");
         if (Classes is null)
         {
-            return Filter;
+            return wanted;
         }
 
         var classes = string.Join('|', NamesOf(project).Select(name => $"FullyQualifiedName~{name}"));
         var length = string.Join('|', Edited.Select(name => $"FullyQualifiedName~{name}.").Prepend(NotLong));
-        return $"({classes})&({length})" + (Filter is null ? "" : $"&({Filter})");
+        return $"({classes})&({length})&{wanted}";
     }
 
     private IEnumerable<string> NamesOf(string project) =>

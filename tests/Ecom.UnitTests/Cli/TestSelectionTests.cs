@@ -6,13 +6,15 @@ public sealed class TestSelectionTests
 {
     private static readonly TestSelection _changed = new("Name~Alert", ["Ecom.IntegrationTests.Fraud.AlertTests"]);
 
-    [Fact]
-    public void Without_a_change_to_look_at_the_filter_is_the_users() =>
-        Assert.Equal("Name~Alert", (_changed with { Classes = null }).FilterOf("Ecom.IntegrationTests"));
+    [Theory]
+    [InlineData(false, "(Category!=System)&(Name~Alert)")]
+    [InlineData(true, "(Category=System)&(Name~Alert)")]
+    public void System_tests_run_only_on_request(bool isSystem, string filter) => Assert.Equal(
+        filter, (_changed with { Classes = null, IsSystem = isSystem }).FilterOf("Ecom.IntegrationTests"));
 
     [Fact]
     public void Of_what_a_change_reaches_the_longest_tests_are_left_out() => Assert.Equal(
-        "(FullyQualifiedName~Ecom.IntegrationTests.Fraud.AlertTests.)&(Length!=Long)&(Name~Alert)",
+        "(FullyQualifiedName~Ecom.IntegrationTests.Fraud.AlertTests.)&(Length!=Long)&(Category!=System)&(Name~Alert)",
         _changed.FilterOf("Ecom.IntegrationTests"));
 
     [Fact]
