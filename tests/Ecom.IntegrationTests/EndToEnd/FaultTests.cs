@@ -117,7 +117,8 @@ public sealed class FaultTests(ITestOutputHelper output)
         foreach (var service in ServiceDefinition.All)
         {
             var now = await client.GetAsync(service.Name, "/openapi/v1.json", default);
-            Assert.Empty(new ReleasedApi(ReleasedApiTests.Read(service.Name), now!).FindBreaks());
+            Assert.All(ReleasedApiTests.Releases, release =>
+                Assert.Empty(new ReleasedApi(ReleasedApiTests.Read(release, service.Name), now!).FindBreaks()));
         }
     }
 

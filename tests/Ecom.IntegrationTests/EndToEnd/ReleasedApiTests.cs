@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
@@ -7,13 +8,23 @@ namespace Ecom.IntegrationTests.EndToEnd;
 /// <summary>The comparison by which <see cref="FaultTests"/> judges the routes of the running system.</summary>
 public sealed class ReleasedApiTests
 {
-    public static JsonNode Read(string service) => JsonNode.Parse(File.ReadAllText(Path.Combine(
-        Repository.Root, "tests", "Ecom.IntegrationTests", "EndToEnd", "Released", $"{service}.json")))!;
+    /// <summary>The commits that were released.</summary>
+    public static IReadOnlyList<string> Releases { get; } = ["931966d", "284be759"];
+
+    public static JsonNode Read(string release, string service) => JsonNode.Parse(File.ReadAllText(Path.Combine(
+        Repository.Root, "tests", "Ecom.IntegrationTests", "EndToEnd", "Released", release, $"{service}.json")))!;
+
+    [Fact]
+    public void The_last_release_includes_every_release() => Assert.Empty(
+        from release in Releases
+        from service in ServiceDefinition.All
+        from found in new ReleasedApi(Read(release, service.Name), Read(Releases[^1], service.Name)).FindBreaks()
+        select found);
 
     [Fact]
     public void What_is_gone_or_demanded_is_named_and_what_is_new_is_not()
     {
-        var (released, now) = (Read("profiling"), Read("profiling"));
+        var (released, now) = (Read(Releases[0], "profiling"), Read(Releases[0], "profiling"));
         Assert.Empty(new ReleasedApi(released, now).FindBreaks());
 
         var paths = now["paths"]!.AsObject();
