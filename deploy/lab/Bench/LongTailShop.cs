@@ -17,9 +17,8 @@ internal static class LongTailShop
                0.06 / power(number::float8 / @products, 0.7) as orders_per_day, 500 + number % 97 * 100 as price
         from generate_series(1, @products) as number;
         analyze catalogue;
-        insert into products (product_id, version, name, category, price, cost, active, stock, stock_live, told_at,
-            told_stock)
-        select product_id, 1, 'Product ' || number, 'Category ' || shelf, price, price * 6 / 10, true, stock, true,
+        insert into products (product_id, version, name, category, price, cost, active, stock, told_at, told_stock)
+        select product_id, 1, 'Product ' || number, 'Category ' || shelf, price, price * 6 / 10, true, stock,
                now(), stock
         from catalogue, lateral (select 1 + (orders_per_day * (5 + number % 89))::int as stock) as held;
         insert into price_changes (product_id, changed_at, price, cost)

@@ -46,7 +46,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
             left join ordered using (product_id)
             cross join lateral (select stock + coalesce(units, 0) as have, coalesce(pack_size, 1) as pack) as position
             cross join lateral ({OrderQuantities.Needed}) as missing
-            where {StockStore.OnSale} and stock_live and {OrderQuantities.IsDue}
+            where {StockStore.OnSale} and {OrderQuantities.IsDue}
         )
         """;
 
@@ -182,7 +182,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
     {
         const string Sql = $"""
             {Due}, known as (
-                select proposal_id, case when stock_live then products.stock end as stock, units,
+                select proposal_id, products.stock, units,
                        case when forecasts.order_up_to > 0
                             then least(floor(forecasts.reorder_point), ceil(forecasts.order_up_to) - 1) end as due_at,
                        {StockStore.OnSale} as on_sale

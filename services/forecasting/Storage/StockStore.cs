@@ -31,15 +31,15 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
             select version, active, available_from, available_until from products where product_id = @ProductId
         ), sent as (
             insert into products (product_id, version, name, category, price, cost, active, available_from,
-                available_until, stock, stock_live, in_stock_at, told_at, told_stock)
+                available_until, stock, in_stock_at, told_at, told_stock)
             values (@ProductId, @Version, @Name, @Category, @Price, @Cost, @Active, @AvailableFrom,
-                @AvailableUntil, @Stock, @Live, case when @Stock > 0 then @ReportedAt end, @ReportedAt, @Stock)
+                @AvailableUntil, @Stock, case when @Stock > 0 then @ReportedAt end, @ReportedAt, @Stock)
             on conflict (product_id) do update
             set version = excluded.version, name = excluded.name, category = excluded.category,
                 price = excluded.price, cost = excluded.cost, active = excluded.active,
                 available_from = excluded.available_from, available_until = excluded.available_until,
                 stock = case when {IsNews} then excluded.stock else products.stock end,
-                stock_live = excluded.stock_live, updated_at = clock_timestamp(),
+                updated_at = clock_timestamp(),
                 in_stock_at = case when {IsNews} then coalesce(excluded.in_stock_at, products.in_stock_at)
                     else products.in_stock_at end,
                 told_at = case when {IsNews} then excluded.told_at else products.told_at end,
@@ -121,7 +121,6 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
                 ReportedAt = sentAt,
                 product.ChangedAt,
                 Day = shop.DayOf(sentAt),
-                Live = !product.Backfill,
             },
             cancellation);
     }

@@ -27,9 +27,8 @@ public sealed partial class ForecastingPlanTests(Backends backends)
     // Each product sold today and in each of the last four quarters; of the purchase orders and proposals a few are
     // open. Five products have records of the last hundred days, all have older ones.
     protected override string Fill => $"""
-        insert into products (product_id, version, name, category, price, active, stock, stock_live, told_at,
-            told_stock)
-        select 'p' || i, 1, 'Tea ' || i, 'Drinks / Tea ' || i % 100, 500, true, 100, true, now(), 100
+        insert into products (product_id, version, name, category, price, active, stock, told_at, told_stock)
+        select 'p' || i, 1, 'Tea ' || i, 'Drinks / Tea ' || i % 100, 500, true, 100, now(), 100
         from generate_series(1, {Many}) i;
         insert into order_lines (order_id, product_id, day, units, revenue, placed_at)
         select 'o' || product_id || '-' || back, product_id, {_day} - 90 * back, 1, 500,

@@ -70,16 +70,14 @@ public sealed class ForecastingTests(Backends backends) : IClassFixture<Backends
         Assert.Equal(20, (await Shop.ForecastAsync("tea", f => f.HistoryDays == 20)).HistoryDays);
     }
 
-    [Fact]
-    public async Task Low_live_stock_is_proposed_once_and_imported_stock_never()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Low_stock_is_proposed_once(bool imported)
     {
         await Shop.SellAsync("tea", days: 30, unitsOn: _ => 10);
-        await Shop.SellAsync("mug", days: 30, unitsOn: _ => 10);
         await Shop.ForecastAsync("tea", f => f.HistoryDays == 30);
-        await Shop.ForecastAsync("mug", f => f.HistoryDays == 30);
-        await Shop.PublishAsync(Shop.Product("mug", stock: 3) with { Backfill = true });
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products") == 1);
-        await Shop.PublishAsync(Shop.Product("tea", stock: 3));
+        await Shop.PublishAsync(Shop.Product("tea", stock: 3) with { Backfill = imported });
 
         var proposal = Assert.Single(await Shop.ReadProposalsAsync(list => list.Count > 0));
         Assert.Equal("tea", proposal.ProductId);

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Dapper;
 using DbUp;
 using Ecom.Forecasting;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
@@ -85,6 +86,21 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
         var order = Assert.Single(await shop.ReadAsync<List<JsonElement>>("/v1/purchase-orders"));
         Assert.Equal(40, order.GetProperty("quantity").GetInt32());
         Assert.Equal("2026-11-10", order.GetProperty("expectedAt").GetString()![..10]);
+    }
+
+    [Fact]
+    public async Task Stock_that_was_imported_before_the_upgrade_raises_a_proposal()
+    {
+        await using var shop = await RunningForecasting.StartAsync(backends, async database =>
+        {
+            await StoreAsync(database, Stored + "update products set stock_live = false;");
+            OldDatabase.MigrateTo("035", "forecasting", typeof(ForecastingOptions).Assembly, database);
+        });
+
+        var forecast = await shop.ForecastAsync("tea", f => f.HistoryDays == 56);
+        var proposal = Assert.Single(await shop.ReadProposalsAsync(list => list.Count > 0, "?state=open"));
+
+        Assert.Equal((5, (int)Math.Ceiling(forecast.OrderUpTo - 5)), (proposal.Stock, proposal.Quantity));
     }
 
     private static async Task StoreAsync(string connectionString, string rows)
