@@ -34,6 +34,8 @@ internal sealed class Catalogue
     /// <summary>The dearest fifth: what thieves want.</summary>
     public IReadOnlyList<int> Dearest { get; }
 
+    public int CategorySize(int category) => _members[category].Length;
+
     public string? CategoryName(int category) => Products[_members[category][0]].Category;
 
     public int? Partner(int product) => _partners.TryGetValue(product, out var partner) ? partner : null;

@@ -154,6 +154,10 @@ internal sealed class Checkout(
         {
             json.WriteString("order_id", orderId);
             json.WriteNumber("total", Total(session));
+            // Prices include 20 % VAT, and shipping is free.
+            json.WriteNumber("tax", decimal.Round(Total(session) / 6, 2));
+            json.WriteNumber("shipping", 0);
+            json.WriteString("affiliation", "web");
             json.WriteString("currency", currency);
             if (coupon is not null)
             {

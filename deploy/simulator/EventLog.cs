@@ -37,8 +37,12 @@ internal sealed class EventLog(string tag, DateTimeOffset end, bool backfill)
     public void Track(Visit visit, DateTimeOffset at, string name, Action<Utf8JsonWriter> properties) =>
         Add("track", name, visit, at, "properties", properties);
 
-    public void Page(Visit visit, DateTimeOffset at, string name, string path) =>
-        Add("page", name, visit, at, "properties", json => json.WriteString("path", path));
+    public void Page(Visit visit, DateTimeOffset at, string name, string path, string? referrer) =>
+        Add("page", name, visit, at, "properties", json =>
+        {
+            json.WriteString("path", path);
+            json.WriteString("referrer", referrer);
+        });
 
     public void Identify(
         Visit visit, DateTimeOffset at, string email, DateTimeOffset createdAt, SelfDescription? self = null) =>

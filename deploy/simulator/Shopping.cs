@@ -8,6 +8,14 @@ internal sealed class Shopping(
     bool recommendations)
 {
     private static readonly string[] _holidays = ["ES", "FR", "IT", "GR", "PT", "US", "TH"];
+    private static readonly (string Path, string? Referrer)[] _landings =
+    [
+        ("/", null),
+        ("/", "https://search.example/"),
+        ("/?utm_source=newsletter&utm_medium=email&utm_campaign=weekly", "https://mail.example/"),
+        ("/?utm_source=search&utm_medium=cpc&utm_campaign=gifts", "https://search.example/"),
+    ];
+
     private int _sessions;
 
     public void Run(Customer customer, DateTimeOffset start, Dice dice)
@@ -71,11 +79,13 @@ internal sealed class Shopping(
         var (dice, visit) = (session.Dice, session.Visit);
         if (dice.Chance(0.5))
         {
-            log.Page(visit, session.Clock, "Home", "/");
+            var (path, referrer) = _landings[_sessions % _landings.Length];
+            log.Page(visit, session.Clock, "Home", path, referrer);
             session.Wait(3, 30);
         }
 
-        var category = catalogue.CategoryName(ChooseCategory(session));
+        var chosen = ChooseCategory(session);
+        var category = catalogue.CategoryName(chosen);
         if (category is null || !dice.Chance(0.35))
         {
             return;
@@ -84,7 +94,10 @@ internal sealed class Shopping(
         if (dice.Chance(0.4))
         {
             log.Track(visit, session.Clock, "Products Searched", json =>
-                json.WriteString("query", category.ToLowerInvariant()));
+            {
+                json.WriteString("query", category.ToLowerInvariant());
+                json.WriteNumber("results", catalogue.CategorySize(chosen));
+            });
         }
         else
         {

@@ -20,6 +20,12 @@ public sealed record EventContext
     /// <summary>ISO 3166 country of the address, if the storefront or its proxy knows it.</summary>
     public string? Country { get; init; }
 
+    /// <summary>The campaign; it takes precedence over the parameters of the page's URL.</summary>
+    public EventCampaign? Campaign { get; init; }
+
+    /// <summary>The page and its referrer.</summary>
+    public EventPage? Page { get; init; }
+
     /// <summary>Part of a history import: changes state, raises no alert and no webhook.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Backfill { get; init; }

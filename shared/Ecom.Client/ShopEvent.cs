@@ -86,6 +86,27 @@ public sealed record ShopEvent
         string orderId, IReadOnlyList<OrderedProduct> lines, string? currency = null) =>
         Track("Order Completed", ("order_id", orderId), ("currency", currency), ("products", lines));
 
+    /// <summary>An order was placed. Its total is the sum of lines, tax and shipping.</summary>
+    /// <param name="orderId">The shop's order number; it is accepted once.</param>
+    /// <param name="lines">At least one line.</param>
+    /// <param name="currency">ISO 4217; null is the shop's base currency.</param>
+    /// <param name="tax">Tax on top of the prices, in major units.</param>
+    /// <param name="shipping">The shipping charge, in major units.</param>
+    /// <param name="affiliation">The store or sales channel that took the order.</param>
+    /// <param name="total">What the customer paid, if it is not that sum, as when prices include the tax.</param>
+    public static ShopEvent OrderCompleted(
+        string orderId, IReadOnlyList<OrderedProduct> lines, string? currency, decimal? tax, decimal? shipping,
+        string? affiliation = null, decimal? total = null) =>
+        Track(
+            "Order Completed", ("order_id", orderId), ("currency", currency), ("products", lines), ("tax", tax),
+            ("shipping", shipping), ("affiliation", affiliation), ("total", total));
+
+    /// <summary>A visitor searched the shop.</summary>
+    /// <param name="query">The search words.</param>
+    /// <param name="results">How many results were found; null if unknown.</param>
+    public static ShopEvent ProductsSearched(string query, int? results = null) =>
+        Track("Products Searched", ("query", query), ("results", results));
+
     private static Dictionary<string, object?> ToValues((string Name, object? Value)[] values) =>
         values.Where(value => value.Value is not null).ToDictionary(value => value.Name, value => value.Value);
 }

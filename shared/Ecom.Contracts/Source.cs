@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Ecom.Contracts;
 
 /// <summary>
@@ -23,6 +25,14 @@ public sealed record Source
 
     /// <summary>"mobile", "tablet" or "desktop".</summary>
     public string? DeviceKind { get; init; }
+
+    /// <summary>The campaign that this event names; it is not carried over to later events.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public MarketingCampaign? Campaign { get; init; }
+
+    /// <summary>Lower-case host of the referring page, which may be the shop's own.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ReferrerHost { get; init; }
 
     /// <summary>Whether the user agent or its rate marks a robot; such events train and count nothing.</summary>
     public bool IsBot { get; init; }

@@ -45,6 +45,6 @@ internal sealed record SentEvent
     /// <summary>Who it is, for identify.</summary>
     public IReadOnlyDictionary<string, JsonElement>? Traits { get; init; }
 
-    /// <summary>Session, device, address.</summary>
+    /// <summary>Session, device, address, campaign and page.</summary>
     public IReadOnlyDictionary<string, JsonElement>? Context { get; init; }
 }

@@ -41,7 +41,7 @@ internal sealed record Envelope
     /// <summary>Customer id, else anonymous id, else what the contract names.</summary>
     public string PartitionKey(string? otherwise = null) => CustomerId ?? AnonymousId ?? otherwise ?? MessageId;
 
-    public static Envelope Read(Fields root, Guid eventId, Receipt receipt, PersonalData personal)
+    public static Envelope Read(Fields root, Guid eventId, Receipt receipt, PersonalData personal, bool isCustom)
     {
         var context = root.Object("context");
         var properties = root.Object("properties");
@@ -59,7 +59,7 @@ internal sealed record Envelope
                 : root.Person("userId", isNamedTwice: anonymousId is not null),
             AnonymousId = anonymousId ?? (root.Lacks("userId") ? receipt.AnonymousId : null),
             Backfill = backfill,
-            Source = ReadSource(context.Describing, properties.Describing, personal),
+            Source = ReadSource(context.Describing, properties.Describing, personal, isCustom),
             Root = root,
             Properties = properties,
             Traits = root.Lacks("traits") ? context.Object("traits") : root.Object("traits"),
@@ -99,8 +99,10 @@ internal sealed record Envelope
         return receipt.ReceivedAt;
     }
 
-    private static Source ReadSource(Fields context, Fields properties, PersonalData personal)
+    private static Source ReadSource(Fields context, Fields properties, PersonalData personal, bool isCustom)
     {
+        // In a custom event, "url" may be a link that was shared and "referrer" a friend.
+        var (campaign, referrerHost) = Attribution.Read(context, isCustom ? null : properties, personal);
         var ip = context.Known("ip", personal.Ip(context.Text("ip")), Reasons.IpInvalid);
         var device = context.Object("device");
         return new Source
@@ -112,6 +114,8 @@ internal sealed record Envelope
             IpCountry = context.Country("country"),
             DeviceKind = device.Known("category", Devices.Named(device.Text("category")), Reasons.ValueUnknown)
                 ?? Devices.KindOf(context.Text("userAgent")),
+            Campaign = campaign,
+            ReferrerHost = referrerHost,
             IsBot = Robots.IsRobot(context.Text("userAgent")),
         };
     }

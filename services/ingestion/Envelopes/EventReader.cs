@@ -60,7 +60,7 @@ internal sealed class EventReader(
         var name = root.Text("event");
         type ??= root.Text("type") ?? (name is null ? null : "track");
         var entry = vocabulary.Find(root, type, name);
-        var envelope = ReadEnvelope(root, eventId, receipt, type);
+        var envelope = ReadEnvelope(root, eventId, receipt, type, isCustom: entry?.Kind == nameof(CustomEvent));
         if (entry is { NeedsUser: true } && envelope.CustomerId is null && envelope.AnonymousId is null)
         {
             fault.Set(fault.WhyWithout("$.userId") ?? fault.WhyWithout("$.anonymousId")
@@ -112,9 +112,9 @@ internal sealed class EventReader(
         string Kept() => Redaction.Redact(json, personal, ("type", type), ("messageId", read.MessageId));
     }
 
-    private Envelope ReadEnvelope(Fields root, Guid eventId, Receipt receipt, string? type)
+    private Envelope ReadEnvelope(Fields root, Guid eventId, Receipt receipt, string? type, bool isCustom)
     {
-        var envelope = Envelope.Read(root, eventId, receipt, personal);
+        var envelope = Envelope.Read(root, eventId, receipt, personal, isCustom);
         if (ConsentReader.Read(envelope, isIdentify: type is "identify" or "alias") is { Count: > 0 } consents)
         {
             envelope = envelope with { Consents = consents };

@@ -21,6 +21,7 @@ internal static class GoogleContext
         to.Copy("userAgent", parameters.Shared(UserAgent).Or(request.Shared(UserAgent)));
         to.Copy("sessionId", parameters.Shared("session_id"));
         to.Copy("country", request.Find(_location.Part).Shared(_location.Kept));
+        GoogleAttribution.Write(to, parameters);
         to.WriteStartObject("device");
         to.Copy("category", request.Find(_device.Part).Shared(_device.Kept));
         to.WriteEndObject();
@@ -36,5 +37,6 @@ internal static class GoogleContext
                ? value.Entries().Any(field => field.Name != read.Kept && field.Value.IsFilled())
                : value.IsFilled()
            select new Rejection(Reasons.PropertyNotKept, $"$.{read.Part}", $"only its field {read.Kept} is kept"),
+        .. GoogleAttribution.Ignored(request),
     ];
 }

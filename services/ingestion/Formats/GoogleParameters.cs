@@ -69,6 +69,14 @@ internal static class GoogleParameters
                     break;
             }
         }
+
+        // Google specifies the affiliation for each item; older senders provide it for the purchase.
+        if (isOrder && !parameters.Find("affiliation").IsFilled()
+            && parameters.Find("items") is { ValueKind: JsonValueKind.Array } items)
+        {
+            var affiliations = items.EnumerateArray().Select(item => item.Find("affiliation"));
+            to.Copy("affiliation", affiliations.FirstOrDefault(value => value.IsFilled()));
+        }
     }
 
     /// <summary>Writes the fields of one item into the open object.</summary>

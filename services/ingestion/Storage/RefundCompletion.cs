@@ -19,15 +19,21 @@ internal static class RefundCompletion
                     + "order has arrived");
         }
 
+        var needsConversion = !rest.HasCurrency && refund.Total.Currency != order.Total.Currency;
         if (rest.IsWhole)
         {
+            if (needsConversion)
+            {
+                refund = InCurrencyOf(order, refund) ?? refund with { Tax = null, Shipping = null };
+            }
+
             return returned.IsRepeated(read) ? read
                 : returned.RestOf(order) is { } left
                     ? read with { Message = refund with { Lines = left.Lines, Total = left.Total } }
                     : Refused(read, Reasons.NothingLeft, "order_id", "all of the order was refunded already");
         }
 
-        if (!rest.HasCurrency && refund.Total.Currency != order.Total.Currency)
+        if (needsConversion)
         {
             if (InCurrencyOf(order, refund) is not { } same)
             {
@@ -73,6 +79,8 @@ internal static class RefundCompletion
         return more > 0 ? null : refund with
         {
             Total = Same(refund.Total),
+            Tax = refund.Tax is { } tax ? Same(tax) : null,
+            Shipping = refund.Shipping is { } shipping ? Same(shipping) : null,
             Lines =
             [
                 .. refund.Lines.Select(line => line with

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Ingestion.Envelopes;
 using Ecom.ServiceDefaults.Cleaning;
@@ -8,6 +9,10 @@ namespace Ecom.Ingestion.Vocabulary;
 internal sealed class InteractionMapping(MoneyReader money)
 {
     private const int MostProducts = 100;
+
+    // Neither Segment nor Google specifies a name. "results" comes last because it may list only the first page.
+    private static readonly string[] _resultCounts =
+        ["result_count", "results_count", "total_results", "num_results", "number_of_results", "results"];
 
     public Mapped Map(Envelope envelope, InteractionKind kind)
     {
@@ -26,9 +31,10 @@ internal sealed class InteractionMapping(MoneyReader money)
             Price = IsAboutProduct(kind) ? money.Price(describing, "price", envelope.OccurredAt) : null,
             Rating = kind == InteractionKind.ProductReviewed ? Rating(properties) : null,
             Query = kind == InteractionKind.Searched ? Query(properties) : null,
+            ResultCount = kind == InteractionKind.Searched ? ResultCount(describing) : null,
             PagePath = kind == InteractionKind.PageViewed ? PagePath(envelope) : null,
             RecommendationId = RecommendationId(properties, kind),
-            Position = Position(describing),
+            Position = NonNegative(describing, "position"),
             Source = envelope.Source,
             OccurredAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
@@ -142,15 +148,20 @@ internal sealed class InteractionMapping(MoneyReader money)
             ? properties.RequiredId("recommendation_id", Reasons.RecommendationIdMissing)
             : properties.Describing.Id("recommendation_id");
 
-    private static int? Position(Fields properties)
+    private static int? ResultCount(Fields properties) =>
+        Array.Find(_resultCounts, candidate => !properties.Lacks(candidate)) is not { } name ? null
+        : properties.Value(name) is { ValueKind: JsonValueKind.Array } results ? results.GetArrayLength()
+        : NonNegative(properties, name);
+
+    private static int? NonNegative(Fields properties, string name)
     {
-        var position = properties.Whole("position");
-        if (position is < 0)
+        var number = properties.Whole(name);
+        if (number is < 0)
         {
-            properties.Fail(Reasons.OutOfRange, "position", "0 or more");
+            properties.Fail(Reasons.OutOfRange, name, "0 or more");
             return null;
         }
 
-        return position;
+        return number;
     }
 }

@@ -70,6 +70,10 @@ internal sealed class MoneyReader(MoneyConverter converter)
         return Amount(fields, name, amount, currency);
     }
 
+    /// <summary>An amount of 0 or more; null if it is absent, or invalid and reported as ignored.</summary>
+    public Money? Optional(Fields fields, string name, EventCurrency currency) =>
+        fields.Lacks(name) ? null : Required(fields.Describing, name, currency, positive: false);
+
     /// <summary>Minor units with their value in the base currency.</summary>
     public Money OfMinor(long minor, EventCurrency currency) => converter.ToMoney(minor, currency.Code, currency.Rate);
 

@@ -48,6 +48,8 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
             AnonymousId = envelope.AnonymousId,
             Lines = lines.Lines,
             Total = isWhole ? money.OfMinor(0, currency) : StatedTotal(properties, amount, lines, hasLines, currency),
+            Tax = money.Optional(properties, "tax", currency),
+            Shipping = money.Optional(properties, "shipping", currency),
             RefundedAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
             Backfill = envelope.Backfill,

@@ -38,6 +38,10 @@ public sealed record Interaction
     /// <summary>Search words, for searches only.</summary>
     public string? Query { get; init; }
 
+    /// <summary>How many results a search found; null if unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? ResultCount { get; init; }
+
     /// <summary>Path of the page, for page views only.</summary>
     public string? PagePath { get; init; }
 

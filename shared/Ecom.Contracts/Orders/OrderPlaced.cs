@@ -22,6 +22,15 @@ public sealed record OrderPlaced
     /// <summary>What the order cost in all; the sum of the lines if the shop stated nothing.</summary>
     public required Money Total { get; init; }
 
+    /// <summary>The tax on the order; null if unknown.</summary>
+    public Money? Tax { get; init; }
+
+    /// <summary>The shipping charge; null if unknown.</summary>
+    public Money? Shipping { get; init; }
+
+    /// <summary>The store or sales channel that took the order; null if unknown.</summary>
+    public string? Affiliation { get; init; }
+
     /// <summary>ISO 3166 country the order ships to; null if unknown.</summary>
     public string? Country { get; init; }
 

@@ -24,6 +24,12 @@ public sealed record OrderRefunded
     /// <summary>Money that went back, positive.</summary>
     public required Money Total { get; init; }
 
+    /// <summary>The refunded tax; null if the sender did not provide it.</summary>
+    public Money? Tax { get; init; }
+
+    /// <summary>The refunded shipping charge; null if the sender did not provide it.</summary>
+    public Money? Shipping { get; init; }
+
     /// <summary>Event time, UTC.</summary>
     public required DateTimeOffset RefundedAt { get; init; }
 

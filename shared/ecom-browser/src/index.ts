@@ -36,12 +36,17 @@ export interface Order {
   order_id: string;
   products: Product[];
   total?: number;
+  tax?: number;
+  shipping?: number;
+  /** The store or sales channel that took the order. */
+  affiliation?: string;
   currency?: string;
   coupon?: string;
   [property: string]: unknown;
 }
 
 const mostClicks = 20;
+const maxSearchLength = 4_000;
 
 /** A shop's page: sends what the visitor does, and shows recommendations. */
 export class Shop {
@@ -109,8 +114,9 @@ export class Shop {
     this.track("Product Removed", product);
   }
 
-  searched(query: string): void {
-    this.track("Products Searched", { query });
+  /** The visitor searched the shop; `results` is the number of products found. */
+  searched(query: string, results?: number): void {
+    this.track("Products Searched", { query, results });
   }
 
   /** An order was placed. Needs a key that may send orders; otherwise let the shop's server send it. */
@@ -165,7 +171,7 @@ export class Shop {
         messageId: newId(),
         anonymousId: this.anonymousId,
         timestamp: new Date().toISOString(),
-        context: { userAgent: navigator.userAgent, page: { path: location.pathname } },
+        context: { userAgent: navigator.userAgent, page: currentPage() },
         ...(userId ? { userId } : {}),
         ...event,
       });
@@ -184,6 +190,18 @@ export class Shop {
     const click = this.memory.read<[string, string][]>("clicks", []).find(([product]) => product === productId);
     return click ? { recommendation_id: click[1] } : {};
   }
+}
+
+// URLs can hold tokens and e-mail addresses, so only campaign parameters and the referrer's origin are sent.
+function currentPage(): Record<string, string | undefined> {
+  const parameters = [location.search, location.hash].join("&").split(/[?&#]/);
+  const campaign = parameters.filter((parameter) => /^utm_(campaign|source|medium|term|content)=/i.test(parameter));
+  return {
+    path: location.pathname,
+    search: campaign.join("&").slice(0, maxSearchLength) || undefined,
+    // Workers have no document.
+    referrer: typeof document === "undefined" ? undefined : /^[^/]+\/\/[^/?#]+/.exec(document.referrer)?.[0],
+  };
 }
 
 function bare(address: string): string {

@@ -21,6 +21,7 @@ beforeEach(() => {
     storage,
     { ownKeys: () => [...kept.keys()], getOwnPropertyDescriptor: () => ({ enumerable: true, configurable: true }) });
   globalThis.location = { pathname: "/mugs" };
+  globalThis.document = { referrer: "" };
   globalThis.navigator = { userAgent: "a browser" };
   globalThis.addEventListener = () => {};
   globalThis.fetch = async (address, request) => {
@@ -159,4 +160,20 @@ test("a question carries lists, the browser's id and the key", async () => {
 
 test("the package is small enough for every page", () => {
   assert.ok(gzipSync(readFileSync(new URL("../dist/ecom.js", import.meta.url))).length <= 5 * 1024);
+});
+
+test("a search carries its result count, the campaign and the referrer's origin, and no other parameter", async () => {
+  globalThis.location.search = "?token=secret&utm_source=news&UTM_Term=green+lamp";
+  globalThis.location.hash = "#/mugs?utm_medium=email&key=secret";
+  globalThis.document.referrer = "https://mail.example/inbox?user=ann";
+  new Shop(settings).searched("lamp", 0);
+  await pass(50);
+
+  const [{ context, properties }] = sent[0].batch;
+  assert.deepEqual(properties, { query: "lamp", results: 0 });
+  assert.deepEqual(context.page, {
+    path: "/mugs",
+    search: "utm_source=news&UTM_Term=green+lamp&utm_medium=email",
+    referrer: "https://mail.example",
+  });
 });
