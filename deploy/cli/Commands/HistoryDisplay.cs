@@ -87,6 +87,17 @@ internal static class HistoryDisplay
             yield return SalesLine(history, report, shop);
         }
 
+        if (history.Figures.IdenticalLines > 0)
+        {
+            yield return $"{Count(history.Figures.IdenticalLines, "line")} counted although identical to another of "
+                + "the same order. If the export repeats rows by mistake, add --repeated-rows drop";
+        }
+
+        if (report.DuplicateLinesInFile > 0)
+        {
+            yield return $"{Count(report.DuplicateLinesInFile, "repeated line")} dropped";
+        }
+
         if (report.AssumedDiscounts > 0)
         {
             yield return $"discounts of {Count(report.AssumedDiscounts, "order")} were taken off the prices. If those "
@@ -113,6 +124,7 @@ internal static class HistoryDisplay
         return $"{table.Table.Name}: " + Joined(name, Count(table.Rows, "line"), times, table.Table.Form,
             isWithoutGoods ? "does not say what was bought" : null,
             table.LeftOut.Count > 0 ? $"left out: {Counts(table.LeftOut)}" : null,
+            table.Ignored.Count > 0 ? $"unreadable values ignored: {Counts(table.Ignored)}" : null,
             table.NotRead.Count > 0 ? $"columns not read: {Names(table.NotRead)}" : null);
     }
 

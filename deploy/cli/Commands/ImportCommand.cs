@@ -48,6 +48,11 @@ internal static class ImportCommand
         Description = "Whether a column of ids such as 1,001 holds numbers with a thousands separator.",
     };
 
+    private static readonly Option<string?> _repeatedRows = new("--repeated-rows")
+    {
+        Description = "Whether identical rows of one order all count. Default: keep, unless the mapping says drop.",
+    };
+
     private static readonly Option<string?> _encoding = new("--encoding")
     {
         Description = "Encoding of text, such as windows-1251; else UTF-8, UTF-16 or cp1252 by what fits.",
@@ -94,11 +99,12 @@ internal static class ImportCommand
         _dates.AcceptOnlyFromAmong("day-first", "month-first");
         _decimal.AcceptOnlyFromAmong("point", "comma");
         _ids.AcceptOnlyFromAmong("numbers", "as-written");
+        _repeatedRows.AcceptOnlyFromAmong("keep", "drop");
         var command = new Command("import",
             "Loads a shop's exports: says what it understood, asks, and sends. Run it again to resume it.")
         {
             _files, _dryRun, _yes, _map, _saveMap, _dates, _decimal, _ids, _encoding, _timeZone, _currency,
-            _moveToPresent, _noTraining, _rejected, _json, _url, _key, OnlineRetail(),
+            _repeatedRows, _moveToPresent, _noTraining, _rejected, _json, _url, _key, OnlineRetail(),
         };
         command.SetAction(RunAsync);
         return command;
@@ -196,6 +202,8 @@ internal static class ImportCommand
             },
             Point = parsed.GetValue(_decimal) switch { null => null, "comma" => ',', _ => '.' },
             IdsAreNumbers = parsed.GetValue(_ids) is { } ids ? ids == "numbers" : null,
+            RepeatedRows = parsed.GetValue(_repeatedRows) is { } repeated
+                ? Enum.Parse<RepeatedRows>(repeated, ignoreCase: true) : null,
             Encoding = parsed.GetValue(_encoding),
             ShopCurrency = shop.Currency,
             Zone = TimeZoneInfo.TryFindSystemTimeZoneById(zone, out var found) ? found : throw new SetupException(

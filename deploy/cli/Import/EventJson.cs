@@ -19,6 +19,9 @@ internal sealed record Actor
     public string? Device { get; init; }
 
     public string? Ip { get; init; }
+
+    /// <summary>The campaign and page of the visit.</summary>
+    public IReadOnlyList<ContextValue> Context { get; init; } = [];
 }
 
 /// <summary>Writes events in the form that ingestion reads.</summary>
@@ -36,11 +39,15 @@ internal sealed class EventJson(TimeSpan shift)
     /// <param name="at">When it happened.</param>
     /// <param name="actor">Whose event it is.</param>
     /// <param name="write">Writes the members of its properties or traits.</param>
-    public PreparedEvent Write(string name, string id, DateTimeOffset at, Actor actor, Action<Utf8JsonWriter> write)
+    /// <param name="writeOptional">
+    /// Writes further members that the content hash leaves out, so that it matches the hashes of earlier imports.
+    /// </param>
+    public PreparedEvent Write(string name, string id, DateTimeOffset at, Actor actor, Action<Utf8JsonWriter> write,
+        Action<Utf8JsonWriter>? writeOptional = null)
     {
         id = MessageId(id);
         _buffer.ResetWrittenCount();
-        int begin;
+        int begin, end;
         using (var json = new Utf8JsonWriter(_buffer))
         {
             json.WriteStartObject();
@@ -58,6 +65,7 @@ internal sealed class EventJson(TimeSpan shift)
             json.WriteBoolean("backfill", true);
             Write(json, "sessionId", actor.Session);
             Write(json, "ip", actor.Ip);
+            OptionalFields.WriteContext(json, actor.Context);
             if (actor.Device is not null)
             {
                 json.WriteStartObject("device");
@@ -69,6 +77,8 @@ internal sealed class EventJson(TimeSpan shift)
             begin = (int)(json.BytesCommitted + json.BytesPending);
             json.WriteStartObject(name == "identify" ? "traits" : "properties");
             write(json);
+            end = (int)(json.BytesCommitted + json.BytesPending);
+            writeOptional?.Invoke(json);
             json.WriteEndObject();
             json.WriteEndObject();
         }
@@ -77,7 +87,7 @@ internal sealed class EventJson(TimeSpan shift)
         {
             Id = id,
             At = at + shift,
-            Content = HashOf(_buffer.WrittenSpan[begin..]),
+            Content = HashOf([.. _buffer.WrittenSpan[begin..end], .. "}}"u8]),
         };
     }
 

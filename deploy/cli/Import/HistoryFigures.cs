@@ -16,6 +16,9 @@ internal sealed class HistoryFigures
     /// <summary>Lines that repeat others: within an order, or in another export that holds the order too.</summary>
     public int RepeatedLines { get; set; }
 
+    /// <summary>Lines that were kept although they equal another line of their order.</summary>
+    public int IdenticalLines { get; set; }
+
     /// <summary>Orders whose discount was taken off prices that may be reduced already.</summary>
     public int AssumedDiscounts { get; set; }
 

@@ -128,6 +128,7 @@ internal sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, str
     private void Decide(MappedTable table)
     {
         table.Ungrouped = FindUngrouped(table);
+        table.RepeatedRows = choice.RepeatedRows ?? table.Mapping.RepeatedRows;
         table.Currency = choice.Currency ?? FindCurrency(table);
         table.Zone = table.Mapping.TimeZone is { } zone ? TimeZoneInfo.FindSystemTimeZoneById(zone) : choice.Zone;
         var spelling = table.Spelling;

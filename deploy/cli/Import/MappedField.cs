@@ -21,6 +21,7 @@ internal sealed class MappedField
         Always = mapping.Always.GetValueOrDefault(target);
         (IsNumber, IsMoney) = (Targets.IsNumber(target), Targets.IsMoney(target));
         (IsTime, IsId) = (Targets.IsTime(target), Targets.IsId(target));
+        IsOptional = OptionalFields.All.Contains(target);
     }
 
     public string Target { get; }
@@ -32,6 +33,8 @@ internal sealed class MappedField
     public bool IsTime { get; }
 
     public bool IsId { get; }
+
+    public bool IsOptional { get; }
 
     /// <summary>What a row without a value has; null if nothing.</summary>
     public string? Always { get; }

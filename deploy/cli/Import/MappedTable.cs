@@ -95,6 +95,14 @@ internal sealed class MappedTable
     /// <summary>Rows left out because their word says that they are of no interest, by that word.</summary>
     public SortedDictionary<string, int> LeftOut { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Counts of the unreadable values of <see cref="OptionalFields"/>, by field.</summary>
+    public SortedDictionary<string, int> Ignored { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Whether identical rows of an order count.</summary>
+    public RepeatedRows RepeatedRows { get; set; }
+
+    public void Ignore(string target) => Ignored[target] = Ignored.GetValueOrDefault(target) + 1;
+
     /// <summary>Whether the table has a field, if not in each row.</summary>
     public bool Has(string target) => _places.ContainsKey(target);
 
@@ -229,7 +237,14 @@ internal sealed class MappedTable
                 continue;
             }
 
-            if (Table.HasBrokenLetters && value.Contains('\ufffd'))
+            var isBroken = Table.HasBrokenLetters && value.Contains('\ufffd');
+            if (field.IsOptional && (isBroken || value.Length > OptionalFields.MaxLength))
+            {
+                Ignore(field.Target);
+                continue;
+            }
+
+            if (isBroken)
             {
                 return Reject(rows, $"{field.Target} '{value}' has letters of another encoding than the rest", reject);
             }

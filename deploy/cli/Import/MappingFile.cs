@@ -81,7 +81,9 @@ internal static class MappingFile
         var other = mapping.Like is not { } like ? null : known.FirstOrDefault(one => one.Name == like)
             ?? throw new SetupException($"{path}, {mapping.Name}: there is no mapping '{like}' to be like. There are "
                 + $"{string.Join(", ", known.Select(one => one.Name))}.");
-        var fields = other?.Fields.ToDictionary() ?? [];
+        var hasEvents = mapping.Holds is not (RecordKind.Products or RecordKind.Customers);
+        var fields = other?.Fields.Where(one => hasEvents || !OptionalFields.All.Contains(one.Key)).ToDictionary()
+            ?? [];
         foreach (var (field, columns) in mapping.Fields)
         {
             // "*" are the names that the other one has.

@@ -18,7 +18,7 @@ internal sealed class OrderEvents(EventJson json)
                 to.WriteString("order_id", order.Id);
                 WriteOrder(to, order);
                 WriteLines(to, order, order.Sold);
-            }) with
+            }, to => OptionalFields.WriteOrder(to, order, rows)) with
             {
                 Lines = order.Sold.Count,
                 Rows = RowsOf(order.Sold, rows),

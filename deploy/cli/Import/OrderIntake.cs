@@ -85,6 +85,7 @@ internal sealed class OrderIntake(
         }
 
         figures.Add(order, lines);
+        figures.IdenticalLines += lines - rows.Where(OrderReader.IsLine).Distinct(Record.SameContent).Count();
         figures.AssumedDiscounts += ReducedPrices.IsAssumed(rows, order) ? 1 : 0;
         catalogue.Sell(order);
         people.Facts.Learn(order.Actor.Customer, rows, order.PlacedAt);
@@ -127,7 +128,7 @@ internal sealed class OrderIntake(
             rows = WithoutReloads(rows);
         }
 
-        if (last.Mapping.RepeatedRows == RepeatedRows.Drop && rows.Count > 1)
+        if (last.RepeatedRows == RepeatedRows.Drop && rows.Count > 1)
         {
             rows = [.. rows.Distinct(Record.SameContent)];
         }

@@ -117,6 +117,11 @@ internal sealed class OtherEvents(EventJson json, People people)
 
             EventJson.Write(to, "rating", row.Number("rating", faults));
             EventJson.Write(to, "position", row.Number("position", faults));
+            if (name.Equals("Products Searched", StringComparison.OrdinalIgnoreCase))
+            {
+                EventJson.Write(to, "results", OptionalFields.ReadNumber(row, OptionalFields.Results));
+            }
+
             CustomProperties.Write(to, row, faults);
         }) with
         {

@@ -72,6 +72,7 @@ internal sealed class People : IDisposable
             Session = rows.First("session"),
             Device = rows.First("device"),
             Ip = rows.First("ip"),
+            Context = OptionalFields.ReadContext(rows),
         };
     }
 

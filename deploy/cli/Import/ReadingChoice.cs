@@ -14,6 +14,9 @@ internal sealed record ReadingChoice
     /// <summary>Whether 1,001 in a column of such ids is 1001; null to ask.</summary>
     public bool? IdsAreNumbers { get; init; }
 
+    /// <summary>Whether identical rows of an order count; null leaves it to the mapping.</summary>
+    public RepeatedRows? RepeatedRows { get; init; }
+
     /// <summary>Encoding of text; null to find out.</summary>
     public string? Encoding { get; init; }
 

@@ -65,10 +65,13 @@ internal static class Recognition
         mapping.KnownBy.Count > 0
             ? [.. mapping.KnownBy.Where(column => !column.Names.Any(name => columns.Contains(ColumnName.Plain(name))))
                 .Select(column => column.Names[0])]
-            : [.. mapping.Fields.Values
+            : [.. IdentifyingColumns(mapping)
                 .Where(field => !field.Names.SelectMany(name => name.Split(Columns.Join))
                     .Any(name => IsThere(mapping, columns, name)))
                 .Select(field => field.Names[0])];
+
+    private static IEnumerable<Columns> IdentifyingColumns(Mapping mapping) =>
+        mapping.Fields.Where(field => !OptionalFields.All.Contains(field.Key)).Select(field => field.Value);
 
     // Columns that unpacking makes are not in the file.
     private static bool IsThere(Mapping mapping, HashSet<string> columns, string name) =>
@@ -76,7 +79,7 @@ internal static class Recognition
         || mapping.Packed?.In.Names.Any(column => name.StartsWith(column + ".", StringComparison.Ordinal)) == true;
 
     private static IEnumerable<string> NamedColumns(Mapping mapping) =>
-        mapping.Fields.Values.Concat(mapping.KnownBy).SelectMany(field => field.Names)
+        IdentifyingColumns(mapping).Concat(mapping.KnownBy).SelectMany(field => field.Names)
             .SelectMany(name => name.Split(Columns.Join)).Select(ColumnName.Plain).Distinct();
 
     private static SetupException Unknown(IReadOnlyList<Table> tables, IReadOnlyList<Mapping> own)

@@ -50,7 +50,7 @@ internal static class Targets
         "device", "coupon", "brand", "category", "variant", "available", "active", "cardFingerprint", "cardScheme",
         "cardCountry", "billingCountry", "shippingCountry", "billingAddress", "shippingAddress", "terminal",
         "succeeded", "cardBin", "cardFunding", "avsResult", "cvcResult", "threeDsResult", "disputed", "disputeReason",
-        "query", "path", "recommendation", Properties,
+        "query", "path", "recommendation", Properties, .. OptionalFields.All,
     ];
 
     private static readonly HashSet<string> _numbers = new(StringComparer.Ordinal)

@@ -109,9 +109,9 @@ public sealed class OnlineRetailTests : IDisposable
     }
 
     [Fact]
-    public void Every_line_is_part_of_an_event_or_an_exact_duplicate()
+    public void Every_line_is_part_of_an_event_or_dropped_on_request()
     {
-        var history = Read("""
+        var history = _files.Read(Header + """
             1,10001,RED LAMP,1,2010-12-01T08:00,2.00,5,France
             1,10001,RED LAMP,1,2010-12-01T08:00,2.00,5,France
             1,10001,RED LAMP,2,2010-12-01T08:00,2.00,5,France
@@ -120,7 +120,7 @@ public sealed class OnlineRetailTests : IDisposable
             C3,10001,RED LAMP,-1,2010-12-02T08:00,2.00,5,France
             C3,POST,POSTAGE,-1,2010-12-02T08:00,9.00,5,France
 
-            """);
+            """, new ReadingChoice { RepeatedRows = RepeatedRows.Drop });
 
         var report = ShopFiles.Report(history);
         Assert.Equal((7, 2, 1), (report.Lines, report.DuplicateLinesInFile, report.LinesNotSent));
