@@ -50,6 +50,8 @@ internal static class Composition
         services.AddSingleton<RecentEvents>();
         services.AddSingleton<CustomerData>();
         services.AddSingleton<ConsentStore>();
+        services.AddSingleton<SharedBrowsers>();
+        services.AddHostedService<SharedBrowserJob>();
         services.AddSingleton<GroupTransaction>();
         services.AddHosted<EventWriter>();
         services.AddHostedService<PartitionJob>();

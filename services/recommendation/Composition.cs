@@ -62,6 +62,7 @@ internal static class Composition
     {
         builder.Services.AddSingleton<VisitorStore>();
         builder.Services.AddSingleton<BrowserLinks>();
+        builder.Services.AddSingleton<SharedBrowserErasure>();
         builder.Services.AddSingleton<CatalogueStore>();
         builder.Services.AddSingleton<PopularityStore>();
         builder.Services.AddSingleton<SegmentStore>();

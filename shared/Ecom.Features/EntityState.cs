@@ -26,10 +26,8 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     /// <summary>Event time of the newest event; null if there was none.</summary>
     public DateTimeOffset? NewestAt => NewestMs == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(NewestMs);
 
-    /// <summary>
-    /// The anonymous ids that turned out to be this customer. A shared browser can belong to several customers.
-    /// </summary>
-    public IReadOnlyCollection<string> AnonymousIds => _links.Keys;
+    /// <summary>The browsers on which this customer has signed in.</summary>
+    public IReadOnlyCollection<string> AnonymousIds => kind == EntityKind.Customer ? _links.Keys : [];
 
     internal IReadOnlyDictionary<string, long> Links => _links;
 
@@ -40,6 +38,13 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     public bool Add(ShopEvent shopEvent, long? readFromMs = null)
     {
         ArgumentNullException.ThrowIfNull(shopEvent);
+        if (kind == EntityKind.Visitor && FeatureSet.Links(kind, shopEvent))
+        {
+            // The sign-in itself counts for the customer only.
+            Link(shopEvent.Customer!, shopEvent.AtMs);
+            return false;
+        }
+
         SeeAt(shopEvent.AtMs);
         if (FeatureSet.Links(kind, shopEvent))
         {
@@ -89,6 +94,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     }
 
     /// <summary>Adds all of another state: of a message, or of an anonymous id.</summary>
+    /// <remarks>A shared browser adds nothing to a customer, because its tiles mix several people.</remarks>
     /// <exception cref="ArgumentException">It is of another set of definitions.</exception>
     public void Merge(EntityState other)
     {
@@ -98,12 +104,19 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
             throw new ArgumentException("A state of other definitions cannot be merged.", nameof(other));
         }
 
-        SeeAt(other.NewestMs);
-        foreach (var (anonymous, atMs) in other._links)
+        if (other.Kind == kind)
         {
-            Link(anonymous, atMs);
+            foreach (var (id, atMs) in other._links)
+            {
+                Link(id, atMs);
+            }
+        }
+        else if (other._links.Count > 1)
+        {
+            return;
         }
 
+        SeeAt(other.NewestMs);
         for (var slot = 0; slot < _partials.Length; slot++)
         {
             if (other._partials[slot] is { } partial)
@@ -209,8 +222,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
 
     internal void SeeAt(long atMs) => NewestMs = Math.Max(NewestMs, atMs);
 
-    internal void Link(string anonymous, long atMs) =>
-        _links[anonymous] = Math.Max(_links.GetValueOrDefault(anonymous), atMs);
+    internal void Link(string id, long atMs) => _links[id] = Math.Max(_links.GetValueOrDefault(id), atMs);
 
     internal void Prune()
     {

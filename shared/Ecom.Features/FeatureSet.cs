@@ -148,6 +148,11 @@ public sealed partial class FeatureSet
                 yield return new EntityKey(kind, id);
             }
         }
+
+        if (Links(EntityKind.Visitor, shopEvent))
+        {
+            yield return new EntityKey(EntityKind.Visitor, shopEvent.Anonymous!);
+        }
     }
 
     internal ReadOnlySpan<int> SlotsOf(EntityKind kind, ShopEventKind shopEvent) =>
@@ -178,7 +183,8 @@ public sealed partial class FeatureSet
     }
 
     internal static bool Links(EntityKind kind, ShopEvent shopEvent) =>
-        kind == EntityKind.Customer && shopEvent is { Kind: ShopEventKind.CustomerIdentified, Anonymous: not null };
+        kind is EntityKind.Customer or EntityKind.Visitor
+        && shopEvent is { Kind: ShopEventKind.CustomerIdentified, Anonymous: not null, Customer: not null };
 
     private static EntityKind Defining(EntityKind kind) => kind == EntityKind.Visitor ? EntityKind.Customer : kind;
 

@@ -23,13 +23,14 @@ internal readonly record struct StateField(string Name, FieldMerge Merge, string
 /// <c>name:n:d20417</c> count, <c>name:s:h489999</c> sum, <c>name:x:m29399999</c> extreme (level letter and tile
 /// number), <c>name:m:member</c> member with its newest time, <c>name:t</c> time of the newest event, <c>name:z</c>
 /// last value, <c>~newest</c> newest event time,
-/// <c>~link:m:id</c> anonymous id. The names of definitions hold no colon, so the second colon ends the head.
+/// <c>~link:m:id</c> a customer's anonymous id or a visitor's customer.
+/// The names of definitions hold no colon, so the second colon ends the head.
 /// Fields of definitions that the set does not know are passed over.
 /// </remarks>
 internal static class StateCodec
 {
     /// <summary>The form of the fields: another one needs a rebuild.</summary>
-    public const int Format = 2;
+    public const int Format = 3;
 
     public const string NewestField = "~newest";
     public const string LinkHead = "~link:m:";

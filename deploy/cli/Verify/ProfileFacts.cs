@@ -14,7 +14,7 @@ internal sealed class ProfileFacts(SystemClient client, ShopTruth truth, Compari
         {
             var path = $"/v1/customers/{Uri.EscapeDataString(id)}/profile";
             var profile = await client.GetAsync("profiling", path, token);
-            var deeds = truth.Of(id).Where(truth.Stands).ToLookup(deed => deed.Kind);
+            var deeds = truth.InProfile(id).Where(truth.Stands).ToLookup(deed => deed.Kind);
             Compare("views", deeds[DeedKind.View].Count());
             Compare("carts", deeds[DeedKind.Cart].Count());
             Compare("orders", deeds[DeedKind.Order].Count());

@@ -7,11 +7,14 @@ using Ecom.Contracts.Payments;
 namespace Ecom.Cli.Verify;
 
 /// <summary>
-/// A recount of the raw log by its own plain rules: what every service must say. Robots count nothing; what was done in
-/// a browser belongs to each customer who signed in there.
+/// A recount of the raw log by its own plain rules: what every service must say. Robots count nothing; an anonymous
+/// event belongs to one customer at most. That rule is repeated here so that the check is independent of the services.
 /// </summary>
 internal sealed class ShopTruth
 {
+    private const long LeadMs = 30 * TimeSpan.MillisecondsPerMinute;
+
+    private readonly Dictionary<string, List<(long AtMs, string Customer)>> _signIns = [];
     private readonly Dictionary<string, List<Deed>> _customers = [];
     private readonly Dictionary<string, List<Deed>> _browsers = [];
     private readonly Dictionary<string, HashSet<string>> _links = [];
@@ -34,9 +37,16 @@ internal sealed class ShopTruth
 
     public bool HasPayment(string paymentId) => _payments.Contains(paymentId);
 
-    public IEnumerable<string> BrowsersOf(string customer) => _links.GetValueOrDefault(customer, []);
+    /// <summary>The browsers on which only this customer has signed in.</summary>
+    public IEnumerable<string> BrowsersOf(string customer) =>
+        _links.GetValueOrDefault(customer, []).Where(id => _signIns[id].TrueForAll(one => one.Customer == customer));
 
-    /// <summary>What a customer did, in whatever browser, signed in or not.</summary>
+    /// <summary>The events in a customer's profile, including their part of shared browsers.</summary>
+    public IEnumerable<Deed> InProfile(string customer) => Of(customer).Concat(
+        _links.GetValueOrDefault(customer, []).Except(BrowsersOf(customer))
+            .SelectMany(id => _browsers.GetValueOrDefault(id, []).Where(deed => FindOwner(id, deed) == customer)));
+
+    /// <summary>The events in a customer's features, which leave out anonymous events of shared browsers.</summary>
     public IEnumerable<Deed> Of(string customer) =>
         _customers[customer].Concat(BrowsersOf(customer).SelectMany(id => _browsers.GetValueOrDefault(id, [])));
 
@@ -86,6 +96,7 @@ internal sealed class ShopTruth
         if (identified.AnonymousId is { } browser)
         {
             Get(_links, identified.CustomerId).Add(browser);
+            Get(_signIns, browser).Add((Ms(identified.IdentifiedAt), identified.CustomerId));
         }
     }
 
@@ -131,6 +142,22 @@ internal sealed class ShopTruth
         {
             Get(_browsers, browser).Add(deed);
         }
+    }
+
+    private string? FindOwner(string browser, Deed deed)
+    {
+        if (deed is { Kind: DeedKind.Refund, Order: { } order })
+        {
+            return _browsers[browser].Where(one => one.Kind == DeedKind.Order && one.Order == order)
+                .Select(one => FindOwner(browser, one)).FirstOrDefault();
+        }
+
+        var signIns = _signIns[browser].OrderBy(one => one.AtMs).ThenBy(one => one.Customer, StringComparer.Ordinal);
+        var earlier = signIns.LastOrDefault(one => one.AtMs <= deed.AtMs);
+        var later = signIns.FirstOrDefault(one => one.AtMs > deed.AtMs);
+        return later.AtMs - deed.AtMs <= Math.Min(LeadMs, deed.AtMs - earlier.AtMs)
+            ? later.Customer ?? earlier.Customer
+            : earlier.Customer ?? later.Customer;
     }
 
     private static long Ms(DateTimeOffset at) => at.ToUnixTimeMilliseconds();

@@ -9,14 +9,25 @@ using Npgsql;
 namespace Ecom.FeatureStore.Storage;
 
 /// <summary>
-/// Forgets a customer: history, identities, online state; remembers keyed hashes, so that no late message brings it
+/// Forgets a customer: history, sign-ins, online state; remembers keyed hashes, so that no late message brings it
 /// back.
 /// </summary>
 internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased)
 {
+    private const string EntitiesOfGone = """
+        select 'Product' as kind, product as id from gone where product is not null
+        union select 'Session', session from gone where session is not null
+        union select 'Device', device from gone where device is not null
+        union select 'Ip', ip from gone where ip is not null
+        union select 'IpNetwork', ip_network from gone where ip_network is not null
+        union select 'Card', card from gone where card is not null
+        """;
+
     // What a person shares with others is computed again from what is left; products keep their anonymous counts.
     private static readonly EntityKind[] _recomputed =
-        [EntityKind.Session, EntityKind.Device, EntityKind.Ip, EntityKind.IpNetwork, EntityKind.Card];
+    [
+        EntityKind.Session, EntityKind.Device, EntityKind.Ip, EntityKind.IpNetwork, EntityKind.Card, EntityKind.Visitor,
+    ];
 
     public async Task EraseAsync(InboxEntry entry, CustomerErased message, CancellationToken cancellation)
     {
@@ -30,7 +41,12 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
 
         var anonymous = message.AnonymousIds.ToArray();
         await erased.RememberAsync(connection, [message.CustomerId, .. anonymous], cancellation);
-        var touched = await TouchedAsync(connection, message.CustomerId, anonymous, cancellation);
+        var touched = (await TouchedAsync(connection, message.CustomerId, anonymous, cancellation)).ToHashSet();
+        foreach (var period in message.SharedBrowsers)
+        {
+            touched.UnionWith(await ErasePeriodAsync(connection, period, cancellation));
+        }
+
         await DeleteAsync(connection, message.CustomerId, anonymous, cancellation);
         await online.RemoveAsync(
             [
@@ -53,6 +69,32 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         }
 
         await transaction.CommitAsync(cancellation);
+    }
+
+    // Returns the entities that the events counted for. Refunds and disputes go with their order or payment.
+    private async Task<IEnumerable<EntityKey>> ErasePeriodAsync(
+        NpgsqlConnection connection, BrowserPeriod period, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            with origins as materialized (
+                select kind, reference, at from shop_events
+                where anonymous = @AnonymousId and kind in ('OrderPlaced', 'PaymentAttempted')
+            ), gone as (
+                delete from shop_events e
+                where customer is null and anonymous = @AnonymousId and tstzrange(@From, @Until) @> coalesce(
+                    (select min(o.at) from origins o
+                     where (e.kind in ('OrderRefunded', 'ProductReturned')
+                            and o.kind = 'OrderPlaced' and o.reference = e.order_id)
+                        or (e.kind = 'PaymentDisputed' and o.kind = 'PaymentAttempted' and o.reference = e.reference)),
+                    e.at)
+                returning *)
+            {EntitiesOfGone}
+            union select 'Visitor', @AnonymousId
+            """;
+
+        await erased.RememberPeriodAsync(connection, period.AnonymousId, period.From, period.Until, cancellation);
+        var rows = await connection.QueryAsync<(string Kind, string Id)>(Sql, period, cancellation);
+        return rows.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Id));
     }
 
     // Writers wait for the erasure's end, so nothing is added between removal and recomputation.
@@ -83,17 +125,12 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
     private static async Task<IReadOnlyList<EntityKey>> TouchedAsync(
         NpgsqlConnection connection, string customer, string[] anonymous, CancellationToken cancellation)
     {
-        const string Sql = """
+        const string Sql = $"""
             with gone as (
                 select * from shop_events where customer = @customer
                 union all
                 select * from shop_events where customer is null and anonymous = any(@anonymous))
-            select 'Product' as kind, product as id from gone where product is not null
-            union select 'Session', session from gone where session is not null
-            union select 'Device', device from gone where device is not null
-            union select 'Ip', ip from gone where ip is not null
-            union select 'IpNetwork', ip_network from gone where ip_network is not null
-            union select 'Card', card from gone where card is not null
+            {EntitiesOfGone}
             union select 'Customer', customer from shop_events
             where kind = 'CustomerIdentified' and anonymous = any(@anonymous)
             """;
@@ -111,7 +148,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
             delete from shop_events where customer = @customer;
             delete from shop_events where customer is null and anonymous = any(@anonymous);
             update shop_events set anonymous = null where anonymous = any(@anonymous);
-            delete from identities where customer = @customer or anonymous = any(@anonymous);
+            delete from sign_ins where customer_id = @customer or anonymous_id = any(@anonymous);
             """;
 
         await connection.ExecuteAsync(Sql, new { customer, anonymous }, cancellation);

@@ -3,7 +3,6 @@ using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Privacy;
-using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.FeatureStore.Storage;
@@ -134,7 +133,11 @@ internal sealed class EventRecorder
         var allowed = await WithoutErasedAsync(connection, received, cancellation);
         var messages = await WriteToMonthsAsync(connection, allowed, cancellation);
         var all = messages.SelectMany(message => message.Events).ToArray();
-        await LinkAsync(connection, all, cancellation);
+        await SignIns.AddAsync(
+            connection,
+            all.Where(e => e is { Kind: ShopEventKind.CustomerIdentified, Anonymous: not null })
+                .Select(e => new SignIn(e.Anonymous!, e.Customer!, TimeOf(e))),
+            cancellation);
         await _online.ApplyAsync(
             _online.FoldForNow([.. messages.Select(m => KeyValuePair.Create(m.MessageId, m.Events))]), cancellation);
         await transaction.CommitAsync(cancellation);
@@ -180,7 +183,7 @@ internal sealed class EventRecorder
     {
         var ids = messages.SelectMany(message => message.Events).SelectMany(e => new[] { e.Customer, e.Anonymous });
         var gone = await _erased.FindAsync(connection, ids, cancellation);
-        if (gone.Count == 0)
+        if (gone.IsEmpty)
         {
             return messages;
         }
@@ -196,11 +199,12 @@ internal sealed class EventRecorder
         DateTimeOffset.FromUnixTimeMilliseconds(shopEvent.AtMs);
 
     // What another customer does in a browser that an erased one shared is still theirs; the browser's id is forgotten.
-    private static IEnumerable<ShopEvent> Without(IReadOnlySet<string> gone, ShopEvent shopEvent) =>
+    private static IEnumerable<ShopEvent> Without(ErasedSet gone, ShopEvent shopEvent) =>
         (shopEvent.Customer, shopEvent.Anonymous) switch
         {
             ({ } customer, _) when gone.Contains(customer) => [],
             (null, { } anonymous) when gone.Contains(anonymous) => [],
+            (null, { } anonymous) when !IsFollowUp(shopEvent) && gone.Covers(anonymous, TimeOf(shopEvent)) => [],
             (_, { } anonymous) when gone.Contains(anonymous) => [shopEvent with { Anonymous = null }],
             _ => [shopEvent],
         };
@@ -208,34 +212,9 @@ internal sealed class EventRecorder
     private static IReadOnlyList<RecordedMessage> Messages(InboxEntry entry, IReadOnlyList<ShopEvent> events) =>
         [new RecordedMessage(entry.MessageId, events)];
 
-    private static async Task LinkAsync(
-        NpgsqlConnection connection, IEnumerable<ShopEvent> events, CancellationToken cancellation)
-    {
-        // In one order everywhere, so that two replicas never wait for each other in a circle.
-        const string Sql = """
-            insert into identities (anonymous, customer, identified_at)
-            select distinct on (anonymous) *
-            from unnest(@Browsers, @Customers, @Times) as link (anonymous, customer, at)
-            order by anonymous, at desc, customer desc
-            on conflict (anonymous) do update
-            set customer = excluded.customer, identified_at = excluded.identified_at
-            where (excluded.identified_at, excluded.customer) > (identities.identified_at, identities.customer)
-            """;
-
-        var links = events.Where(e => e is { Kind: ShopEventKind.CustomerIdentified, Anonymous: not null }).ToArray();
-        if (links.Length > 0)
-        {
-            await connection.ExecuteAsync(
-                Sql,
-                new
-                {
-                    Browsers = Array.ConvertAll(links, link => link.Anonymous),
-                    Customers = Array.ConvertAll(links, link => link.Customer),
-                    Times = Array.ConvertAll(links, link => TimeOf(link).UtcDateTime),
-                },
-                cancellation);
-        }
-    }
+    // These belong to the owner of their order or payment, whatever their own time is.
+    private static bool IsFollowUp(ShopEvent shopEvent) =>
+        shopEvent.Kind is ShopEventKind.OrderRefunded or ShopEventKind.ProductReturned or ShopEventKind.PaymentDisputed;
 
     private sealed record ReceivedMessage(InboxEntry Entry, IReadOnlyList<ShopEvent> Events)
     {

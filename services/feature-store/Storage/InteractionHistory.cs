@@ -50,7 +50,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
         const string Sql = """
             select coalesce(e.customer, i.customer), e.anonymous, e.product, e.kind, e.rating, e.at
             from shop_events e
-            left join identities i on e.customer is null and i.anonymous = e.anonymous
+            cross join browser_owner(case when e.customer is null then e.anonymous end, e.at) as i (customer)
             where e.kind = any($1) and e.at >= $2 and e.at < $3 and e.product is not null
                 and (e.customer is not null or e.anonymous is not null)
                 and not (e.kind = 'ProductWished' and exists (

@@ -25,7 +25,7 @@ internal static class OrderQuery
                     and c.at < $2),
             coalesce(refunds.amount, 0), e.list_amount, e.cost, e.coupon
         from shop_events e
-        left join identities i on e.customer is null and i.anonymous = e.anonymous
+        cross join browser_owner(case when e.customer is null then e.anonymous end, e.at) as i (customer)
         left join refunds on e.kind = 'OrderPlaced' and refunds.order_id = e.reference
         where e.kind in ('OrderPlaced', 'ProductBought') and e.at >= $1 and e.at < $2
         order by e.at, e.id, e.line

@@ -29,10 +29,11 @@ internal sealed record VisitRow
 /// <summary>Who was in the shop when, for training: each hour as it was known at any later instant.</summary>
 internal sealed class VisitHistory(NpgsqlDataSource database)
 {
-    // Whoever signed in to a browser has its visits from then on, before and after that.
+    // An anonymous visit is known to be its owner's from their first sign-in on that browser.
     private const string ByHour = """
         with links as (
-            select anonymous, customer, min(at) as at from shop_events
+            select anonymous, customer, min(at) as at, count(*) over (partition by anonymous) > 1 as shared
+            from shop_events
             where kind = 'CustomerIdentified' and anonymous is not null and customer is not null
             group by anonymous, customer
         ), visits as (
@@ -41,6 +42,7 @@ internal sealed class VisitHistory(NpgsqlDataSource database)
             union all
             select links.customer, e.at, links.at, kind from shop_events e
             join links on links.anonymous = e.anonymous
+                and (not links.shared or links.customer = browser_owner(e.anonymous, e.at))
             where kind = any($1) and e.at >= $2 and e.customer is null
         )
         select customer, date_trunc('hour', at, 'utc'), greatest(date_trunc('hour', at, 'utc'), linked),

@@ -2,10 +2,8 @@ using System.Runtime.CompilerServices;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
-using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
-using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.ServiceDefaults.Messaging;
@@ -63,7 +61,7 @@ internal sealed class StateRebuild(
             {
                 if (step.Page is not { } page)
                 {
-                    return await generation.FillAsync(store, DeltasOf, step.PaymentIds, cancellation);
+                    return await generation.FillAsync(store, step.PaymentIds, cancellation);
                 }
 
                 await writer.FillAsync(store, page.Messages.Select(Read), cancellation);
@@ -118,12 +116,6 @@ internal sealed class StateRebuild(
         return $"limit={EventsAtOnce}&kinds={string.Join(',', kinds)}&anonymousInteractions=false"
             + $"&customEvents={set.Events.Contains(ShopEventKind.CustomEvent)}";
     }
-
-    private static IReadOnlyList<EntityDelta> DeltasOf(IEnumerable<PaymentAttempted> payments) => CountedPayment.Fold(
-    [
-        .. payments.Select(payment => new CountedPayment(
-            payment.PaymentId, PaymentVector.EventOf(payment), HasAttempt: true, payment.Succeeded is not null)),
-    ]);
 
     // Under the ids that the consumers count with.
     private static ReceivedMessage Read(LogMessage message)

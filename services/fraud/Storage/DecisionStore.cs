@@ -222,7 +222,7 @@ internal sealed class DecisionStore
         }
 
         foreach (var stranger in round.Where(pending =>
-            pending.Decision is null && pending.CustomerOrVisitor is { } id && gone.Contains(id)))
+            pending.Decision is null && gone.Covers(pending.CustomerOrVisitor, pending.Payment.AttemptedAt)))
         {
             Telemetry.Refused.Add(1);
             stranger.ForgetCustomer();

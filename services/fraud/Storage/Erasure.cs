@@ -14,6 +14,9 @@ namespace Ecom.Fraud.Storage;
 /// </summary>
 internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased, TimeProvider clock)
 {
+    private const string GuestPayments =
+        "select payment_id from decisions where customer_id is null and anonymous_id = @AnonymousId";
+
     public async Task EraseAsync(CustomerErased message, CancellationToken cancellation)
     {
         const string Seen = """
@@ -23,8 +26,10 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
             select payment_id from decisions
             where customer_id = @CustomerId or (customer_id is null and anonymous_id = any(@Anonymous))
             """;
+        const string InPeriod = $"{GuestPayments} and attempted_at <@ tstzrange(@From, @Until)";
 
         var anonymous = message.AnonymousIds.ToArray();
+        var shared = message.SharedBrowsers.Select(period => period.AnonymousId).Distinct().ToArray();
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await Locks.HoldErasureAsync(connection, cancellation);
@@ -33,13 +38,20 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
             Seen, new { message.CustomerId }, cancellation);
         var payments = (await connection.QueryAsync<string>(
             Payments, new { message.CustomerId, Anonymous = anonymous }, cancellation)).ToArray();
+        foreach (var period in message.SharedBrowsers)
+        {
+            await erased.RememberPeriodAsync(connection, period.AnonymousId, period.From, period.Until, cancellation);
+            payments = [.. payments, .. await connection.QueryAsync<string>(InPeriod, period, cancellation)];
+        }
+
         var paid = await PaymentLedger.ReadManyAsync(connection, payments, cancellation);
         var keys = anonymous.Append(message.CustomerId).Select(id => $"customer:{id}|").ToArray();
         await PaymentErasure.DeleteAsync(connection, payments, keys, cancellation);
         await LeaveRingAsync(connection, message.CustomerId, cancellation);
         await RemoveFromListsAsync(
             connection, [message.CustomerId, .. anonymous], clock.GetUtcNow().UtcDateTime, cancellation);
-        await DeleteCasesAsync(connection, message.CustomerId, keys, cancellation);
+        await DeleteCasesAsync(
+            connection, message.CustomerId, [.. keys, .. shared.Select(id => $"customer:{id}|")], cancellation);
         await online.RemoveAsync(
             [
                 new EntityKey(EntityKind.Customer, message.CustomerId),
@@ -57,7 +69,25 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
             ],
             message.CustomerId,
             cancellation);
+        foreach (var browser in shared)
+        {
+            await RecountAsync(connection, browser, message.CustomerId, cancellation);
+        }
+
         await transaction.CommitAsync(cancellation);
+    }
+
+    // Counts the remaining guest payments of a shared browser. Its other events return with the next rebuild.
+    private async Task RecountAsync(
+        NpgsqlConnection connection, string browser, string erasedCustomer, CancellationToken cancellation)
+    {
+        var visitor = new EntityKey(EntityKind.Visitor, browser);
+        var ids = await connection.QueryAsync<string>(GuestPayments, new { AnonymousId = browser }, cancellation);
+        var payments = await PaymentLedger.ReadManyAsync(connection, [.. ids], cancellation);
+        var deltas = await GenerationWriter.FoldAsync(connection, payments, cancellation);
+        await online.ResetAsync(visitor, cancellation);
+        await online.RemoveMemberAsync([visitor], erasedCustomer, cancellation);
+        await online.ApplyAsync([.. deltas.Where(delta => delta.Entity == visitor)], cancellation);
     }
 
     // Whom nothing else ties is in no ring any more.

@@ -70,8 +70,9 @@ internal sealed class FeatureWriter
         await Locks.ShareErasureAsync(connection, cancellation);
         var gone = await _erased.FindAsync(
             connection, group.SelectMany(message => message.Events).Select(OwnerOf), cancellation);
+        bool IsKept(ShopEvent e) => !gone.Covers(OwnerOf(e), DateTimeOffset.FromUnixTimeMilliseconds(e.AtMs));
         var kept = group
-            .Select(message => message with { Events = [.. message.Events.Where(e => !gone.Contains(OwnerOf(e)))] })
+            .Select(message => message with { Events = [.. message.Events.Where(IsKept)] })
             .ToArray();
         Telemetry.Refused.Add(group.Zip(kept, (all, left) => all.Events.Count - left.Events.Count).Sum());
         KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] messages =

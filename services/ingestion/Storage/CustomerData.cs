@@ -7,23 +7,35 @@ using Npgsql;
 namespace Ecom.Ingestion.Storage;
 
 /// <summary>Everything that this service holds about one customer: to give it out, and to forget it.</summary>
-/// <remarks>
-/// A browser counts as the customer's own if it is linked to no other customer; only then do its anonymous events go
-/// with the customer.
-/// </remarks>
-internal sealed class CustomerData(NpgsqlDataSource database, Outbox outbox, ErasedIds erased, TimeProvider clock)
+/// <remarks>On a shared browser, only the anonymous events within the customer's periods are theirs.</remarks>
+internal sealed class CustomerData(
+    NpgsqlDataSource database, Outbox outbox, ErasedIds erased, SharedBrowsers sharedBrowsers, TimeProvider clock)
 {
     // The first condition is for the index.
-    private const string IsOwn = """
+    private const string IsCandidate = """
         hashtext(coalesce(customer_id, anonymous_id)) = any(array(select hashtext(unnest(@browsers || @customerId))))
         and (customer_id = @customerId or (customer_id is null and anonymous_id = any(@browsers)))
+        """;
+
+    // A refund, cancellation or dispute has the owner of its order or payment, and none if that is unknown.
+    private const string OwnEvents = $"""
+        candidates as materialized (select * from events where {IsCandidate}),
+        own as materialized (
+            select * from candidates e
+            where customer_id is not null or anonymous_id <> all(@shared) or @customerId = case
+                when kind in ('OrderRefunded', 'OrderCancelled', 'PaymentDisputed') and subject is not null then (
+                    select coalesce(o.customer_id, browser_owner(o.anonymous_id, o.occurred_at)) from candidates o
+                    where o.subject = e.subject
+                        and o.kind = case e.kind when 'PaymentDisputed' then 'PaymentAttempted' else 'OrderPlaced' end
+                    limit 1)
+                else browser_owner(anonymous_id, occurred_at) end)
         """;
 
     /// <summary>All there is; null if there is nothing.</summary>
     public async Task<CustomerExport?> ExportAsync(string customerId, CancellationToken cancellation)
     {
         const string Events = $"""
-            with own as materialized (select * from events where {IsOwn})
+            with {OwnEvents}
             select event_id, kind, occurred_at, received_at, body from own order by transaction_id, position
             """;
         const string Customer = """
@@ -36,8 +48,12 @@ internal sealed class CustomerData(NpgsqlDataSource database, Outbox outbox, Era
             """;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        var browsers = await FindOwnBrowsersAsync(connection, customerId, cancellation);
-        var events = await connection.QueryLogAsync<ExportedEvent>(Events, new { customerId, browsers }, cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
+        var (browsers, shared) = await FindBrowsersAsync(connection, customerId, cancellation);
+        await transaction.CommitAsync(cancellation);
+        var events = await connection.QueryLogAsync<ExportedEvent>(
+            Events, new { customerId, browsers, shared }, cancellation);
         var master = await connection.QuerySingleOrDefaultAsync<ExportedCustomer>(
             Customer, new { customerId }, cancellation);
         var consents = await connection.QueryAsync<Consent>(Consents, new { customerId }, cancellation);
@@ -49,48 +65,98 @@ internal sealed class CustomerData(NpgsqlDataSource database, Outbox outbox, Era
     /// <summary>Deletes, remembers the hashed ids, and tells every other service, all in one transaction.</summary>
     public async Task<Erasure> EraseAsync(string customerId, CancellationToken cancellation)
     {
+        const string WithOthers = """
+            select distinct anonymous_id from identities
+            where anonymous_id = any(@browsers) and customer_id <> @customerId
+            """;
+        const string Events = $"""
+            with {OwnEvents}
+            delete from events where {IsCandidate} and (position in (select position from own)) is true
+            returning occurred_at
+            """;
+        const string Rejections = $"""
+            delete from rejections
+            where {IsCandidate} and (customer_id is not null or anonymous_id <> all(@shared)
+                or browser_owner(anonymous_id, coalesce(occurred_at, received_at)) = @customerId)
+            returning 1
+            """;
+        const string Customer = """
+            delete from consents where customer_id = @customerId;
+            delete from customers where customer_id = @customerId;
+            delete from identities where customer_id = @customerId;
+            delete from sign_ins where customer_id = @customerId;
+            delete from shared_browsers where anonymous_id = any(@exclusive);
+            """;
+
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await ErasureLock.TakeAsync(connection, cancellation);
 
-        var browsers = await FindOwnBrowsersAsync(connection, customerId, cancellation);
-        var parameters = new { customerId, browsers };
-        Task<int> DeleteAsync(string sql) => connection.ExecuteAsync(sql, parameters, cancellation);
-        async Task<int> DeleteOwnAsync(string table) => (await connection.QueryLogAsync<int>(
-            $"delete from {table} where {IsOwn} returning 1", parameters, cancellation)).Count;
-        var events = await DeleteOwnAsync("events");
-        var rejections = await DeleteOwnAsync("rejections");
-        await DeleteAsync("delete from consents where customer_id = @customerId");
-        await DeleteAsync("delete from customers where customer_id = @customerId");
-        await DeleteAsync("delete from identities where customer_id = @customerId");
-        await erased.RememberAsync(connection, [customerId, .. browsers], cancellation);
+        var (browsers, _) = await FindBrowsersAsync(connection, customerId, cancellation);
+        string[] shared =
+            [.. await connection.QueryAsync<string>(WithOthers, new { customerId, browsers }, cancellation)];
+        string[] exclusive = [.. browsers.Except(shared)];
+        var parameters = new { customerId, browsers, shared, exclusive };
+        var events = await connection.QueryLogAsync<DateTime>(Events, parameters, cancellation);
+        var rejections = await connection.QueryLogAsync<int>(Rejections, parameters, cancellation);
 
+        // An open period ends now, or after the last event if the sender's clock runs ahead.
         var at = clock.GetUtcNow();
+        var end = events.Append(at.UtcDateTime).Max().AddMilliseconds(1);
+        var periods = await FindPeriodsAsync(connection, customerId, shared, end, cancellation);
+        await connection.ExecuteAsync(Customer, parameters, cancellation);
+        await erased.RememberAsync(connection, [customerId, .. exclusive], cancellation);
+        foreach (var period in periods)
+        {
+            await erased.RememberPeriodAsync(connection, period.AnonymousId, period.From, period.Until, cancellation);
+        }
+
         var message = new CustomerErased
         {
             EventId = Guid.CreateVersion7(at),
             CustomerId = customerId,
-            AnonymousIds = browsers,
+            AnonymousIds = exclusive,
+            SharedBrowsers = periods,
             RequestedAt = at,
             PartitionKey = customerId,
         };
         await outbox.AddAsync(connection, [new OutboxMessage(message.EventId, message)], cancellation);
         await transaction.CommitAsync(cancellation);
-        return new Erasure(message.EventId, at, events, rejections, browsers.Length);
+        return new Erasure(message.EventId, at, events.Count, rejections.Count, exclusive.Length);
     }
 
-    private static async Task<string[]> FindOwnBrowsersAsync(
+    // Afterwards, all sign-ins of the shared ones are recorded.
+    private async Task<(string[] All, string[] Shared)> FindBrowsersAsync(
         NpgsqlConnection connection, string customerId, CancellationToken cancellation)
     {
+        const string Sql = "select anonymous_id from identities where customer_id = @customerId order by anonymous_id";
+
+        string[] all = [.. await connection.QueryAsync<string>(Sql, new { customerId }, cancellation)];
+        string[] shared = [.. all.Intersect(await SharedBrowsers.DetectAsync(connection, all, cancellation))];
+        foreach (var browser in shared)
+        {
+            await sharedBrowsers.PublishAsync(connection, browser, cancellation);
+        }
+
+        return (all, shared);
+    }
+
+    private static Task<List<BrowserPeriod>> FindPeriodsAsync(
+        NpgsqlConnection connection, string customerId, string[] shared, DateTime end, CancellationToken cancellation)
+    {
         const string Sql = """
-            select anonymous_id from identities mine
-            where customer_id = @customerId and not exists (
-                select from identities other
-                where other.anonymous_id = mine.anonymous_id and other.customer_id <> @customerId)
-            order by anonymous_id
+            with starts as (
+                select *, period_start(lag(at) over browser, at) as "from", lag(customer_id) over browser as previous
+                from sign_ins where anonymous_id = any(@shared)
+                window browser as (partition by anonymous_id order by at, customer_id)
+            ), periods as (
+                select *, lead("from", 1, @end) over (partition by anonymous_id order by at, customer_id) as until
+                from starts where previous is distinct from customer_id
+            )
+            select anonymous_id, "from", until from periods where customer_id = @customerId order by 1, 2
             """;
 
-        return [.. await connection.QueryAsync<string>(Sql, new { customerId }, cancellation)];
+        return connection.QueryAsync<BrowserPeriod>(Sql, new { customerId, shared, end }, cancellation);
     }
 }
 

@@ -70,8 +70,8 @@ internal sealed class GroupTransaction(
         for (var i = 0; i < events.Count; i++)
         {
             var read = events[i];
-            var isErased = forgotten.Count > 0
-                && (forgotten.Contains(read.CustomerId ?? "") || forgotten.Contains(read.AnonymousId ?? ""));
+            var isErased = forgotten.Covers(read.CustomerId ?? read.AnonymousId, read.OccurredAt)
+                || forgotten.Contains(read.AnonymousId ?? "");
             var rejection = isErased
                 ? new Rejection(Reasons.Erased, "$", "the customer asked to be forgotten")
                 : read.Rejection;
@@ -177,7 +177,7 @@ internal sealed class GroupTransaction(
         return written;
     }
 
-    // The events whose link is to be announced: the first of the group for each link that is new.
+    // The events whose link is published: the first of each new link, and all on shared browsers.
     private static async Task<IReadOnlySet<Guid>> WriteCustomersAsync(
         NpgsqlConnection connection, ReadEvent[] accepted, CancellationToken cancellation)
     {
@@ -185,19 +185,23 @@ internal sealed class GroupTransaction(
         var linking = accepted
             .Where(e => e is { AnonymousId: not null, CustomerId: not null }
                 && (e.Link ?? e.Message) is CustomerIdentified)
-            .DistinctBy(e => (e.AnonymousId, e.CustomerId))
             .ToArray();
         if (linking.Length == 0)
         {
             return new HashSet<Guid>();
         }
 
+        var first = linking.DistinctBy(e => (e.AnonymousId, e.CustomerId)).ToArray();
         var added = await CustomerStore.LinkAsync(
-            connection, [.. linking.Select(e => (e.AnonymousId!, e.CustomerId!))], linking[0].ReceivedAt, cancellation);
-        return linking
-            .Where(e => added.Contains((e.AnonymousId!, e.CustomerId!)))
-            .Select(e => e.EventId)
-            .ToHashSet();
+            connection, [.. first.Select(e => (e.AnonymousId!, e.CustomerId!))], first[0].ReceivedAt, cancellation);
+        var shared = await SharedBrowsers.DetectAsync(
+            connection, [.. first.Select(e => e.AnonymousId!)], cancellation);
+        var published = first.Where(e => added.Contains((e.AnonymousId!, e.CustomerId!)))
+            .Concat(linking.Where(e => e.Message is CustomerIdentified || shared.Contains(e.AnonymousId!)))
+            .ToArray();
+        await SignIns.AddAsync(
+            connection, published.Select(e => new SignIn(e.AnonymousId!, e.CustomerId!, e.OccurredAt)), cancellation);
+        return published.Select(e => e.EventId).ToHashSet();
     }
 
     // What shares a message first, so that the rows of one lie together in the log.

@@ -13,9 +13,9 @@ internal sealed class RejectionStore(NpgsqlDataSource database)
     {
         const string Sql = """
             insert into rejections (id, line, event_id, received_at, sent_at, client, message_id, kind, reason, path,
-                detail, payload, customer_id, anonymous_id)
+                detail, payload, customer_id, anonymous_id, occurred_at)
             select * from unnest(@Ids, @Lines, @EventIds, @ReceivedAt, @SentAt, @Clients, @MessageIds, @Kinds, @Reasons,
-                @Paths, @Details, @Payloads, @Customers, @Anonymous)
+                @Paths, @Details, @Payloads, @Customers, @Anonymous, @OccurredAt)
             """;
 
         if (rejections.Count == 0)
@@ -41,6 +41,7 @@ internal sealed class RejectionStore(NpgsqlDataSource database)
                 Payloads = rejections.Select(r => r.Payload).ToArray(),
                 Customers = rejections.Select(r => r.Event.CustomerId).ToArray(),
                 Anonymous = rejections.Select(r => r.Event.AnonymousId).ToArray(),
+                OccurredAt = rejections.Select(r => r.Event.OccurredAt.ToUniversalTime()).ToArray(),
             },
             cancellation);
     }

@@ -54,7 +54,8 @@ internal sealed class CustomerFields
             (select coalesce(sum(did.times), 0) from custom_events did
              where did.name = {0} and did.day >= (select (hour at time zone 'utc')::date - {{days}} from audience_clock)
                and did.owner = any(array(select 'b:' || anonymous_id from customer_browsers
-                   where customer_browsers.customer_id = p.customer_id) || ('c:' || p.customer_id)))
+                   where customer_browsers.customer_id = p.customer_id) || ('c:' || p.customer_id))
+               and (did.owner like 'c:%' or browser_owner(substr(did.owner, 3), did.at) = p.customer_id))
             """,
         Of = name,
         IsAlwaysKnown = true,

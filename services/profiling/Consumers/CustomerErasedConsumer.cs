@@ -10,7 +10,7 @@ internal sealed class CustomerErasedConsumer(Erasure erasure, ProfileCache cache
     public async Task Consume(ConsumeContext<CustomerErased> context)
     {
         var message = context.Message;
-        await erasure.EraseAsync(message.CustomerId, [.. message.AnonymousIds], context.CancellationToken);
+        await erasure.EraseAsync(message, context.CancellationToken);
         await cache.DeleteAsync(message.CustomerId);
     }
 }

@@ -11,14 +11,17 @@ internal static class CustomEventStore
     public static void Add(NpgsqlBatch batch, IEnumerable<(Owner Owner, CustomEvent Did)> events)
     {
         const string Sql = """
-            insert into custom_events (owner, name, day, times)
-            select owner, name, day, times from unnest($1, $2, $3, $4) as did (owner, name, day, times)
-            order by owner, name, day
-            on conflict (owner, name, day) do update set times = custom_events.times + excluded.times
+            insert into custom_events (owner, name, day, at, times)
+            select * from unnest($1, $2, $3, $4, $5) order by 1, 2, 3, 4
+            on conflict (owner, name, day, at) do update set times = custom_events.times + excluded.times
             """;
 
         var counts = events
-            .CountBy(one => (one.Owner.Key, one.Did.Name, Day: DateOnly.FromDateTime(one.Did.OccurredAt.UtcDateTime)))
+            .CountBy(one => (
+                one.Owner.Key,
+                one.Did.Name,
+                Day: DateOnly.FromDateTime(one.Did.OccurredAt.UtcDateTime),
+                At: one.Owner.StoredTime(one.Did.OccurredAt)))
             .ToArray();
         if (counts.Length > 0)
         {
@@ -27,6 +30,7 @@ internal static class CustomEventStore
                 Column(counts.Select(count => count.Key.Key)),
                 Column(counts.Select(count => count.Key.Name)),
                 Column(counts.Select(count => count.Key.Day)),
+                Column(counts.Select(count => count.Key.At)),
                 Column(counts.Select(count => count.Value)));
         }
     }

@@ -12,6 +12,10 @@ internal readonly record struct Owner(string Id, bool IsBrowser)
     /// <summary>Tells both kinds apart in one column.</summary>
     public string Key => (IsBrowser ? "b:" : "c:") + Id;
 
+    /// <summary>The time in the key of stored counts. A customer's are totals; a browser's stay separable.</summary>
+    public DateTimeOffset StoredTime(DateTimeOffset at) =>
+        IsBrowser ? DateTimeOffset.FromUnixTimeMilliseconds(at.ToUnixTimeMilliseconds()) : DateTimeOffset.UnixEpoch;
+
     /// <summary>The customer if one is named, else the browser; null if neither is.</summary>
     public static Owner? Of(string? customer, string? anonymous) =>
         customer is not null ? new Owner(customer, IsBrowser: false)

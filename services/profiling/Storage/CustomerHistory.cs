@@ -11,9 +11,9 @@ namespace Ecom.Profiling.Storage;
 
 /// <summary>
 /// Takes in what customers did, and what was done in browsers where nobody had signed in: tables <c>customers</c>,
-/// <c>consents</c>, <c>browsers</c>, <c>customer_browsers</c>, <c>orders</c>, <c>cancelled_orders</c> and
-/// <c>refunds</c>. Messages of all queues are written together, and each customer whom they concern is marked as
-/// changed.
+/// <c>consents</c>, <c>browsers</c>, <c>customer_browsers</c>, <c>browser_visits</c>, <c>orders</c>,
+/// <c>cancelled_orders</c> and <c>refunds</c>. Messages of all queues are written together, and each customer whom they
+/// concern is marked as changed.
 /// </summary>
 internal sealed class CustomerHistory
 {
@@ -68,6 +68,7 @@ internal sealed class CustomerHistory
         CustomerChange[] kept = [.. changes.Where(change => !gone.Contains(change.Owner.Id))];
         var browsers = kept.Where(change => change.Owner.IsBrowser).ToArray();
         AddBrowsers(batch, browsers);
+        AddBrowserVisits(batch, [.. VisitsOf(messages, gone).Where(visit => visit.CustomerId is null)]);
         InterestStore.Add(batch, VisitsOf(messages, gone));
         CustomEventStore.Add(batch, CustomEventsOf(messages, gone));
         AddLinks(batch, [.. messages.OfType<CustomerIdentified>()], gone);
@@ -83,22 +84,22 @@ internal sealed class CustomerHistory
         await transaction.CommitAsync(cancellation);
     }
 
-    private static IEnumerable<Interaction> VisitsOf(IEnumerable<object> all, IReadOnlySet<string> gone) => all
+    private static IEnumerable<Interaction> VisitsOf(IEnumerable<object> all, ErasedSet gone) => all
         .OfType<InteractionsRecorded>()
         .SelectMany(visit => visit.Interactions)
-        .Where(did => !did.Source.IsBot && Living(did.CustomerId, did.AnonymousId, gone) is not null);
+        .Where(did => !did.Source.IsBot && Living(did.CustomerId, did.AnonymousId, did.OccurredAt, gone) is not null);
 
     private static IEnumerable<(Owner, CustomEvent)> CustomEventsOf(
-        IEnumerable<object> all, IReadOnlySet<string> gone) => all
+        IEnumerable<object> all, ErasedSet gone) => all
         .OfType<CustomEventsRecorded>()
         .SelectMany(message => message.Events)
         .Where(did => !did.Source.IsBot)
-        .Select(did => (Owner: Living(did.CustomerId, did.AnonymousId, gone), Did: did))
+        .Select(did => (Owner: Living(did.CustomerId, did.AnonymousId, did.OccurredAt, gone), Did: did))
         .Where(one => one.Owner is not null)
         .Select(one => (one.Owner!.Value, one.Did));
 
     // Read under the lock, which an erasure waits for: whoever is not erased by then is deleted after this commit.
-    private async Task<IReadOnlySet<string>> FindErasedAsync(
+    private async Task<ErasedSet> FindErasedAsync(
         NpgsqlConnection connection, IReadOnlyCollection<CustomerChange> changes, CancellationToken cancellation)
     {
         await using var batch = new NpgsqlBatch(connection);
@@ -110,7 +111,7 @@ internal sealed class CustomerHistory
     }
 
     // The order of an erased customer stays: as a basket of nobody.
-    private static void AddOrders(NpgsqlBatch batch, OrderPlaced[] orders, IReadOnlySet<string> gone)
+    private static void AddOrders(NpgsqlBatch batch, OrderPlaced[] orders, ErasedSet gone)
     {
         const string Sql = """
             insert into orders (order_id, customer_id, anonymous_id, placed_at, spent, products, discounted)
@@ -124,7 +125,8 @@ internal sealed class CustomerHistory
 
         if (orders.Length > 0)
         {
-            var owners = Array.ConvertAll(orders, order => Living(order.CustomerId, order.AnonymousId, gone));
+            var owners = Array.ConvertAll(
+                orders, order => Living(order.CustomerId, order.AnonymousId, order.PlacedAt, gone));
             batch.Add(
                 Sql,
                 Column(orders.Select(order => order.OrderId)),
@@ -169,14 +171,14 @@ internal sealed class CustomerHistory
         }
     }
 
-    private static void AddRefunds(NpgsqlBatch batch, OrderRefunded[] refunds, IReadOnlySet<string> gone)
+    private static void AddRefunds(NpgsqlBatch batch, OrderRefunded[] refunds, ErasedSet gone)
     {
         const string Sql = """
-            insert into refunds (refund_id, customer_id, anonymous_id, order_id, amount, products)
+            insert into refunds (refund_id, customer_id, anonymous_id, order_id, amount, products, refunded_at)
             select refund_id, customer_id, anonymous_id, order_id, amount,
-                   array(select jsonb_array_elements_text(products::jsonb))
-            from unnest($1, $2, $3, $4, $5, $6)
-                as refunded (refund_id, customer_id, anonymous_id, order_id, amount, products)
+                   array(select jsonb_array_elements_text(products::jsonb)), refunded_at
+            from unnest($1, $2, $3, $4, $5, $6, $7)
+                as refunded (refund_id, customer_id, anonymous_id, order_id, amount, products, refunded_at)
             where customer_id is not null or anonymous_id is not null
             order by refund_id
             on conflict (refund_id) do nothing
@@ -184,7 +186,8 @@ internal sealed class CustomerHistory
 
         if (refunds.Length > 0)
         {
-            var owners = Array.ConvertAll(refunds, refund => Living(refund.CustomerId, refund.AnonymousId, gone));
+            var owners = Array.ConvertAll(
+                refunds, refund => Living(refund.CustomerId, refund.AnonymousId, refund.RefundedAt, gone));
             batch.Add(
                 Sql,
                 Column(refunds.Select(refund => refund.RefundId)),
@@ -192,7 +195,8 @@ internal sealed class CustomerHistory
                 Column(owners.Select(BrowserOf)),
                 Column(refunds.Select(refund => refund.OrderId)),
                 Column(refunds.Select(refund => refund.Total.BaseAmount)),
-                Column(refunds.Select(refund => ProductsOf(refund.Lines))));
+                Column(refunds.Select(refund => ProductsOf(refund.Lines))),
+                Column(refunds.Select(refund => refund.RefundedAt)));
         }
     }
 
@@ -201,33 +205,51 @@ internal sealed class CustomerHistory
     private static void AddBrowsers(NpgsqlBatch batch, CustomerChange[] changes)
     {
         const string Sql = """
-            insert into browsers (anonymous_id, last_seen_at, views, carts)
-            select anonymous_id, last_seen_at, views, carts
-            from unnest($1, $2, $3, $4) as change (anonymous_id, last_seen_at, views, carts)
-            order by anonymous_id
-            on conflict (anonymous_id) do update
-            set last_seen_at = greatest(browsers.last_seen_at, excluded.last_seen_at),
-                views = browsers.views + excluded.views, carts = browsers.carts + excluded.carts
+            insert into browsers (anonymous_id)
+            select * from unnest($1) order by 1
+            on conflict (anonymous_id) do update set anonymous_id = excluded.anonymous_id where false
             """;
 
         if (changes.Length > 0)
         {
-            batch.Add(
-                Sql,
-                Column(changes.Select(change => change.Owner.Id)),
-                Column(changes.Select(change => change.LastSeenAt)),
-                Column(changes.Select(change => change.Views)),
-                Column(changes.Select(change => change.Carts)));
+            batch.Add(Sql, Column(changes.Select(change => change.Owner.Id)));
         }
     }
 
-    private static void AddLinks(NpgsqlBatch batch, CustomerIdentified[] identified, IReadOnlySet<string> gone)
+    private static void AddBrowserVisits(NpgsqlBatch batch, Interaction[] visits)
+    {
+        const string Sql = """
+            insert into browser_visits (anonymous_id, at, views, carts)
+            select anonymous_id, at, sum(is_view::int), sum(is_cart::int)
+            from unnest($1, $2, $3, $4) as visit (anonymous_id, at, is_view, is_cart)
+            group by anonymous_id, at
+            on conflict (anonymous_id, at) do update
+            set views = browser_visits.views + excluded.views, carts = browser_visits.carts + excluded.carts
+            """;
+
+        if (visits.Length > 0)
+        {
+            batch.Add(
+                Sql,
+                Column(visits.Select(visit => visit.AnonymousId)),
+                Column(visits.Select(visit => visit.OccurredAt.ToUniversalTime())),
+                Column(visits.Select(visit => visit.Kind == InteractionKind.ProductViewed)),
+                Column(visits.Select(visit => visit.Kind == InteractionKind.ProductAdded)));
+        }
+    }
+
+    private static void AddLinks(NpgsqlBatch batch, CustomerIdentified[] identified, ErasedSet gone)
     {
         const string Sql = """
             insert into customer_browsers (customer_id, anonymous_id)
             select distinct customer_id, anonymous_id from unnest($1, $2) as link (customer_id, anonymous_id)
             order by customer_id, anonymous_id
             on conflict do nothing
+            """;
+        const string Share = """
+            update customer_browsers b set shared = true
+            where anonymous_id = any($1) and not shared
+                and exists (select from customer_browsers where anonymous_id = b.anonymous_id offset 1)
             """;
 
         var links = identified
@@ -238,6 +260,8 @@ internal sealed class CustomerHistory
         {
             batch.Add(
                 Sql, Column(links.Select(link => link.CustomerId)), Column(links.Select(link => link.AnonymousId)));
+            batch.Add(Share, Column(links.Select(link => link.AnonymousId)));
+            SignIns.Add(batch, links.Select(link => new SignIn(link.AnonymousId!, link.CustomerId, link.IdentifiedAt)));
         }
     }
 
@@ -302,8 +326,8 @@ internal sealed class CustomerHistory
         line.Coupon is not null || line.ListPrice?.BaseAmount > line.UnitPrice.BaseAmount);
 
     // Null for what belongs to nobody, or to somebody who was erased.
-    private static Owner? Living(string? customer, string? anonymous, IReadOnlySet<string> gone) =>
-        Owner.Of(customer, anonymous) is { } owner && !gone.Contains(owner.Id) ? owner : null;
+    private static Owner? Living(string? customer, string? anonymous, DateTimeOffset at, ErasedSet gone) =>
+        Owner.Of(customer, anonymous) is { } owner && !gone.Covers(owner.Id, at) ? owner : null;
 
     private static string? CustomerOf(Owner? owner) => owner is { IsBrowser: false } customer ? customer.Id : null;
 

@@ -19,9 +19,15 @@ internal sealed class CustomerHoldings(NpgsqlDataSource database)
     public Task<IReadOnlyList<HeldProduct>> ReadProductsAsync(string customerId, CancellationToken cancellation)
     {
         const string Sql = """
-            select product_id, name from touched_products left join products using (product_id)
-            where owner = any(@Key || array(
-                select 'b:' || anonymous_id from customer_browsers where customer_id = @customerId))
+            select product_id, name
+            from (
+                select product_id, weight from touched_products where owner = @Key
+                union all
+                select product_id, weight
+                from customer_browsers b join touched_products on owner = 'b:' || anonymous_id and owns(b, at)
+                where customer_id = @customerId
+            ) own
+            left join products using (product_id)
             group by product_id, name order by sum(weight) desc, product_id
             """;
 

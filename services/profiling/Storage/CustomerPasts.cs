@@ -73,11 +73,14 @@ internal static class CustomerPasts
         const string Sql = """
             select customer_id, (date_part('epoch', hour) * 1000)::bigint, views, carts, searches
             from (
-                select customer_id, 'c:' || customer_id as owner from unnest($1) as customer_id
+                select customer_id, 'c:' || customer_id as owner, null::customer_browsers as link
+                from unnest($1) as customer_id
                 union all
-                select customer_id, 'b:' || anonymous_id from customer_browsers where customer_id = any($1)
+                select customer_id, 'b:' || anonymous_id, b from customer_browsers b where customer_id = any($1)
             ) owners
-            cross join lateral (select * from active_hours where owner = owners.owner and hour > $2 offset 0) as active
+            cross join lateral (
+                select hour, sum(views)::int as views, sum(carts)::int as carts, sum(searches)::int as searches
+                from active_hours where owner = owners.owner and hour > $2 and owns(link, at) group by hour) as active
             """;
 
         var visits = new Dictionary<string, List<CustomerVisit>>();

@@ -1,3 +1,4 @@
+using Ecom.Contracts.Customers;
 using Ecom.ServiceDefaults.Privacy;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
@@ -7,6 +8,16 @@ namespace Ecom.Profiling.Storage;
 /// <summary>Forgets a customer; their orders stay as baskets of nobody.</summary>
 internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased, ReturnedIds returned, ProfileCache cache)
 {
+    private const string ErasePeriod = """
+        delete from refunds r where anonymous_id = @AnonymousId and ownership_time(r) <@ tstzrange(@From, @Until);
+        update orders set anonymous_id = null
+        where anonymous_id = @AnonymousId and placed_at >= @From and placed_at < @Until;
+        delete from browser_visits where anonymous_id = @AnonymousId and at >= @From and at < @Until;
+        delete from touched_products where owner = 'b:' || @AnonymousId and at >= @From and at < @Until;
+        delete from active_hours where owner = 'b:' || @AnonymousId and at >= @From and at < @Until;
+        delete from custom_events where owner = 'b:' || @AnonymousId and at >= @From and at < @Until;
+        """;
+
     /// <summary>
     /// Deletes everything about a customer, and what was done in their browsers while nobody had signed in. When it
     /// returns, no writer and no refresh that knew the customer before is under way any more, so nothing comes back.
@@ -14,10 +25,7 @@ internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased, Retur
     /// <remarks>
     /// Each step commits by itself: nobody else waits while this waits. One that fails in between is done again whole.
     /// </remarks>
-    /// <param name="customerId">The customer.</param>
-    /// <param name="browsers">Their browsers. Others who signed in there lose what nobody was signed in for.</param>
-    /// <param name="cancellation">Ends the work between two steps.</param>
-    public async Task EraseAsync(string customerId, string[] browsers, CancellationToken cancellation)
+    public async Task EraseAsync(CustomerErased message, CancellationToken cancellation)
     {
         const string History = """
             update orders set customer_id = null where customer_id = @customerId;
@@ -25,13 +33,15 @@ internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased, Retur
             delete from refunds where customer_id = @customerId;
             delete from refunds where anonymous_id = any(@browsers);
             delete from browsers where anonymous_id = any(@browsers);
+            delete from browser_visits where anonymous_id = any(@browsers);
             delete from touched_products where owner = any(@owners);
             delete from active_hours where owner = any(@owners);
             delete from custom_events where owner = any(@owners);
             insert into changed_customers (customer_id, live, visit)
             select customer_id, false, false from customer_browsers
-            where anonymous_id = any(@browsers) and customer_id <> @customerId;
+            where anonymous_id = any(@browsers || @shared) and customer_id <> @customerId;
             delete from customer_browsers where customer_id = @customerId or anonymous_id = any(@browsers);
+            delete from sign_ins where customer_id = @customerId or anonymous_id = any(@browsers);
             delete from consents where customer_id = @customerId;
             delete from customers where customer_id = @customerId;
             """;
@@ -47,15 +57,27 @@ internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased, Retur
             delete from audience_entries where customer_id = @customerId;
             """;
 
+        var (customerId, browsers) = (message.CustomerId, message.AnonymousIds.ToArray());
+        var shared = message.SharedBrowsers.Select(period => period.AnonymousId).ToArray();
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await erased.RememberAsync(connection, [customerId, .. browsers], cancellation);
+        foreach (var period in message.SharedBrowsers)
+        {
+            await erased.RememberPeriodAsync(connection, period.AnonymousId, period.From, period.Until, cancellation);
+        }
+
         await ErasureLock.TakeAsync(connection, cancellation);
+        foreach (var period in message.SharedBrowsers)
+        {
+            await connection.ExecuteAsync(ErasePeriod, period, cancellation);
+        }
+
         string[] owners =
         [
             new Owner(customerId, IsBrowser: false).Key,
             .. browsers.Select(browser => new Owner(browser, IsBrowser: true).Key),
         ];
-        await connection.ExecuteAsync(History, new { customerId, browsers, owners }, cancellation);
+        await connection.ExecuteAsync(History, new { customerId, browsers, shared, owners }, cancellation);
         await connection.ExecuteAsync(Profile, new { customerId }, cancellation);
     }
 

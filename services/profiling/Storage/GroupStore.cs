@@ -16,26 +16,6 @@ internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvi
             where n.customer_id = profiles.customer_id and n.purpose = 'profiling' and not n.granted)
         """;
 
-    // What was bought in a browser before several customers signed in there is in the profile of each, but was sold
-    // once: all but the first one give it back.
-    private const string Shared = """
-        shared as (
-            select customer_id, count(*)::int as doubled, sum(own.spent - coalesce(back.amount, 0)) as doubled_spent
-            from (
-                select customer_id, order_id, orders.spent,
-                       row_number() over (partition by order_id order by customer_browsers.customer_id) as at
-                from (select order_id, anonymous_id, spent from orders where customer_id is null) as orders
-                join customer_browsers using (anonymous_id)
-                where not exists (select from cancelled_orders x where x.order_id = orders.order_id)
-            ) as own
-            left join lateral (
-                select sum(amount) as amount from refunds
-                where refunds.order_id = own.order_id and refunds.customer_id is null) as back on true
-            where at > 1
-            group by customer_id
-        )
-        """;
-
     /// <param name="by">One or more of <see cref="Grouping.Names"/>; each group is divided by the next of them.</param>
     /// <param name="skip">Groups to leave out.</param>
     /// <param name="limit">Most groups.</param>
@@ -52,16 +32,15 @@ internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvi
             ? $"sum(count(*)) over (partition by {string.Join(", ", columns[..(at + 1)])}) desc, g{at}"
             : $"g{at}");
         var sql = $"""
-            with {Shared}, own as (
+            with own as (
                 select {string.Join(", ", groupings.Select((grouping, at) => $"{grouping.Sql} as g{at}"))},
-                       orders as placed, orders - coalesce(doubled, 0) as counted,
-                       greatest(0, spent - refunded - coalesce(doubled_spent, 0)) as kept
-                from profiles left join customer_segments using (customer_id) left join shared using (customer_id)
+                       orders, greatest(0, spent - refunded) as kept
+                from profiles left join customer_segments using (customer_id)
                 where {Counted}
             )
             select array[{string.Join(", ", columns.Select(column => $"{column}::text"))}] as values,
-                   count(*)::int as customers, (count(*) filter (where placed > 0))::int as buyers,
-                   sum(counted)::bigint as orders, sum(kept)::bigint as spent
+                   count(*)::int as customers, (count(*) filter (where orders > 0))::int as buyers,
+                   sum(orders)::bigint as orders, sum(kept)::bigint as spent
             from own
             group by {string.Join(", ", columns)}
             order by {string.Join(", ", order)}

@@ -22,13 +22,15 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
     // the planner would rather read a whole table of a million rows.
     private const string Liking = """
         with owners as (
-            select customer_id, 'c:' || customer_id as owner from unnest(@Ids) as customer_id
+            select customer_id, 'c:' || customer_id as owner, null::customer_browsers as link
+            from unnest(@Ids) as customer_id
             union all
-            select customer_id, 'b:' || anonymous_id from customer_browsers where customer_id = any(@Ids)
+            select customer_id, 'b:' || anonymous_id, b from customer_browsers b where customer_id = any(@Ids)
         ), said as (
             select customer_id, product_id, weight * @fade as weight
             from owners cross join lateral (
-                select product_id, weight from touched_products where owner = owners.owner offset 0) as touched
+                select product_id, weight from touched_products
+                where owner = owners.owner and owns(link, at) offset 0) as touched
             union all
             select customer_id, unnest(products),
                    power(0.5, date_part('epoch', @now - placed_at) / 86400 / @halfLife)
@@ -67,7 +69,8 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
             select customer_id, mode() within group (order by extract(hour from hour at time zone @zone)) as hour,
                    mode() within group (order by device) as device
             from owners cross join lateral (
-                select hour, device from active_hours where owner = owners.owner offset 0) as active
+                select hour, max(device) as device from active_hours
+                where owner = owners.owner and owns(link, at) group by hour) as active
             group by customer_id
         )
         select customer_id, jsonb_build_object(
@@ -81,19 +84,16 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
 
     // What is said of a product adds to what was said before.
     private const string Touched = """
-        insert into touched_products (owner, product_id, weight)
-        select owner, product_id, weight from unnest($1, $2, $3) as touched (owner, product_id, weight)
-        order by owner, product_id
-        on conflict (owner, product_id) do update set weight = touched_products.weight + excluded.weight
+        insert into touched_products (owner, product_id, at, weight)
+        select * from unnest($1, $2, $3, $4) order by 1, 2, 3
+        on conflict (owner, product_id, at) do update set weight = touched_products.weight + excluded.weight
         """;
 
     // What is done in an hour adds to what was done in it before.
     private const string Active = """
-        insert into active_hours (owner, hour, views, carts, searches, device)
-        select owner, hour, views, carts, searches, device
-        from unnest($1, $2, $3, $4, $5, $6) as active (owner, hour, views, carts, searches, device)
-        order by owner, hour
-        on conflict (owner, hour) do update
+        insert into active_hours (owner, hour, at, views, carts, searches, device)
+        select * from unnest($1, $2, $3, $4, $5, $6, $7) order by 1, 2, 3
+        on conflict (owner, hour, at) do update
         set views = active_hours.views + excluded.views, carts = active_hours.carts + excluded.carts,
             searches = active_hours.searches + excluded.searches,
             device = coalesce(excluded.device, active_hours.device)
@@ -107,27 +107,28 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
     /// <summary>Adds to a batch what visits say, of customers and browsers that are not erased.</summary>
     public static void Add(NpgsqlBatch batch, IEnumerable<Interaction> visits)
     {
-        (string Owner, Interaction Did)[] all =
+        (Owner Owner, Interaction Did)[] all =
         [
-            .. visits.Select(did => (Owner.Of(did.CustomerId, did.AnonymousId)!.Value.Key, did)),
+            .. visits.Select(did => (Owner.Of(did.CustomerId, did.AnonymousId)!.Value, did)),
         ];
         var touched = all
             .Where(one => one.Did.ProductId is not null && SaysOf(one.Did) != 0)
-            .GroupBy(one => (one.Owner, one.Did.ProductId))
+            .GroupBy(one => (one.Owner, one.Did.ProductId, At: one.Owner.StoredTime(one.Did.OccurredAt)))
             .Select(same => (same.Key, Weight: same.Sum(one => SaysOf(one.Did) * FadeTo(one.Did.OccurredAt))))
             .ToArray();
         if (touched.Length > 0)
         {
             batch.Add(
                 Touched,
-                Column(touched.Select(one => one.Key.Owner)),
+                Column(touched.Select(one => one.Key.Owner.Key)),
                 Column(touched.Select(one => one.Key.ProductId)),
+                Column(touched.Select(one => one.Key.At)),
                 Column(touched.Select(one => one.Weight)));
         }
 
         var active = all
             .Where(one => one.Did.Kind != InteractionKind.RecommendationShown)
-            .GroupBy(one => (one.Owner, Hour: HourOf(one.Did.OccurredAt)))
+            .GroupBy(one => (one.Owner, Hour: HourOf(one.Did.OccurredAt), At: one.Owner.StoredTime(one.Did.OccurredAt)))
             .ToArray();
         if (active.Length > 0)
         {
@@ -135,8 +136,9 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
                 Column(active.Select(hour => hour.Count(one => one.Did.Kind == kind)));
             batch.Add(
                 Active,
-                Column(active.Select(hour => hour.Key.Owner)),
+                Column(active.Select(hour => hour.Key.Owner.Key)),
                 Column(active.Select(hour => hour.Key.Hour)),
+                Column(active.Select(hour => hour.Key.At)),
                 Count(InteractionKind.ProductViewed),
                 Count(InteractionKind.ProductAdded),
                 Count(InteractionKind.Searched),

@@ -37,10 +37,9 @@ internal static class ProfileTable
         join customers c using (customer_id)
         cross join (select max(placed_at) as placed_at from orders) newest
         left join lateral (
-            select max(browsers.last_seen_at) as last_seen_at, sum(browsers.views) as views,
-                   sum(browsers.carts) as carts
-            from customer_browsers join browsers using (anonymous_id)
-            where customer_browsers.customer_id = c.customer_id
+            select max(nullif(v.at, 'epoch')) as last_seen_at, sum(v.views) as views, sum(v.carts) as carts
+            from customer_browsers link join browser_visits v using (anonymous_id)
+            where link.customer_id = c.customer_id and owns(link, v.at)
         ) b on true
         left join lateral (
             select count(*) as orders, sum(spent) as spent, min(placed_at) as first_order_at,

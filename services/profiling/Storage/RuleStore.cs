@@ -24,6 +24,7 @@ internal sealed class RuleStore(NpgsqlDataSource database)
                 select order_id, customer_id from recent where customer_id is not null
                 union all
                 select order_id, b.customer_id from recent join customer_browsers b using (anonymous_id)
+                where owns(b, placed_at)
             ), own as (
                 select order_id, array_agg(distinct segment) filter (where segment is not null) as segments,
                        bool_or(n.customer_id is not null) as withdrawn

@@ -19,12 +19,12 @@ internal sealed class CustomerIdentifiedConsumer(
     {
         var identified = context.Message;
         await objections.RecordAsync(identified, context.CancellationToken);
-        List<string> changed = [Visitor.Customer(identified.CustomerId)];
+        HashSet<string> changed = [Visitor.Customer(identified.CustomerId)];
         if (identified.AnonymousId is { } anonymousId)
         {
-            await links.AddAsync(
+            changed.UnionWith(await links.AddAsync(
                 InboxEntry.Of(context), identified.CustomerId, anonymousId, identified.IdentifiedAt,
-                context.CancellationToken);
+                context.CancellationToken));
             changed.Add(Visitor.Anonymous(anonymousId));
         }
         else if (!identified.Consents.Any(ObjectionStore.IsAboutProfiling))

@@ -33,7 +33,10 @@ internal sealed class OrderPlacedConsumer(
         await outcomes.RecordAsync(OutcomeEvent.Of(order), context.CancellationToken);
         var basket = new Basket(
             order.OrderId, visitor, day,
-            [.. order.Lines.Select(line => line.ProductId).Distinct(StringComparer.Ordinal)]);
+            [.. order.Lines.Select(line => line.ProductId).Distinct(StringComparer.Ordinal)])
+        {
+            PlacedAt = order.PlacedAt,
+        };
         await visitors.RecordAsync(
             new VisitorNews(InboxEntry.Of(context))
             {

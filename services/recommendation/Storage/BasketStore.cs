@@ -109,4 +109,7 @@ internal sealed class BasketStore(NpgsqlDataSource database)
 }
 
 /// <summary>An order: its products, each once, and whose it is; null if nobody is known.</summary>
-internal sealed record Basket(string OrderId, string? Visitor, DateOnly Day, IReadOnlyCollection<string> Products);
+internal sealed record Basket(string OrderId, string? Visitor, DateOnly Day, IReadOnlyCollection<string> Products)
+{
+    public DateTimeOffset PlacedAt { get; init; }
+}

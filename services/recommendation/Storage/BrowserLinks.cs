@@ -7,35 +7,45 @@ using Npgsql;
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>
-/// Which browser belongs to which customer: table <c>identities</c>. Messages are written together, each browser and
-/// each customer once in a group.
+/// Hands the history of browsers to its owners. Table <c>identities</c> has each browser's newest sign-in, and its row
+/// is locked during a handover. Messages are written together, each browser and each customer once in a group.
 /// </summary>
 internal sealed class BrowserLinks
 {
-    // Rows are taken and written in key order, as by all who write them: nobody waits for another in a circle. Without
-    // the list of browsers as a condition of its own the server reads the rows of all visitors.
-    internal const string HandOver = """
-        with link as (
-            select * from unnest(@Browsers, @Customers) as link (browser, customer)
-        ), held as materialized (
-            select visitor, product_id, customer from visitor_products
-            join link on visitor = browser
-            where visitor = any(@Browsers)
+    // A row whose first and last events have different owners stays with the browser. Rows are locked and written in
+    // key order to avoid deadlocks. A statement can write a row only once, so this one runs until nothing moves.
+    internal const string HandOver = $"""
+        with owned as materialized (
+            select visitor, product_id, origin,
+                browser_owner(substr(origin, 3), first_event(p)) as first_owner,
+                browser_owner(substr(origin, 3), last_event(p)) as last_owner
+            from visitor_products p, coalesce(browser, visitor) as origin
+            where visitor = any(@Browsers) or browser = any(@Browsers)
             order by visitor, product_id
-            for update of visitor_products
+            for update of p
+        ), moves as materialized (
+            select distinct on (target, product_id) visitor, product_id, origin, target
+            from owned, coalesce(case when first_owner = last_owner then 'c:' || last_owner end, origin) as target
+            where target <> visitor
         ), moved as (
-            delete from visitor_products old using held
-            where old.visitor = any(@Browsers)
-                and old.visitor = held.visitor and old.product_id = held.product_id
-            returning customer, old.product_id, bought, wished, last_at, in_cart, cart_at, hidden, hidden_at,
-                rating, rated_at, wished_at
-        )
+            delete from visitor_products p using moves
+            where (p.visitor = any(@Browsers) or p.browser = any(@Browsers))
+                and p.visitor = moves.visitor and p.product_id = moves.product_id
+            returning target, p.product_id, bought, wished, last_at, in_cart, cart_at, hidden, hidden_at,
+                rating, rated_at, wished_at, nullif(origin, target), first_event(p)
+        ), merged as ({Merge})
+        select origin, visitor from moves union select origin, target from moves
+        """;
+
+    private const string Merge = """
         insert into visitor_products (
             visitor, product_id, bought, wished, last_at, in_cart, cart_at, hidden, hidden_at, rating, rated_at,
-            wished_at)
-        select * from moved order by customer, product_id
+            wished_at, browser, first_at)
+        select * from moved order by target, product_id
         on conflict (visitor, product_id) do update
-        set bought = visitor_products.bought or excluded.bought,
+        set browser = case when visitor_products.browser = excluded.browser then excluded.browser end,
+            first_at = least(first_event(visitor_products), excluded.first_at),
+            bought = visitor_products.bought or excluded.bought,
             wished = case when coalesce(excluded.wished_at, visitor_products.wished_at) is null
                     then visitor_products.wished or excluded.wished
                 when excluded.wished_at > coalesce(visitor_products.wished_at, '-infinity') then excluded.wished
@@ -67,24 +77,25 @@ internal sealed class BrowserLinks
             MostMessages, WriteTogetherAsync, link => [KeyOf(link.Browser), KeyOf(link.Customer)]);
     }
 
-    /// <summary>
-    /// Notes that a browser belongs to a customer and hands the browser's history over, unless somebody else signed in
-    /// later.
-    /// </summary>
-    public Task AddAsync(
-        InboxEntry entry, string customerId, string anonymousId, DateTimeOffset at, CancellationToken cancellation) =>
-        _groups.WriteAsync(new BrowserLink(entry, customerId, anonymousId, at), cancellation);
+    /// <summary>Records a sign-in and hands the browser's history to its owners.</summary>
+    /// <returns>The visitors whose history changed.</returns>
+    public async Task<IReadOnlyCollection<string>> AddAsync(
+        InboxEntry entry, string customerId, string anonymousId, DateTimeOffset at, CancellationToken cancellation)
+    {
+        var link = new BrowserLink(entry, customerId, anonymousId, at);
+        await _groups.WriteAsync(link, cancellation);
+        return link.Changed;
+    }
 
     /// <summary>Hands over what browsers did before a sign-in that overtook it.</summary>
     /// <param name="seen">Browsers with the time of what came; customers among them are passed over.</param>
     /// <param name="cancellation">Ends the work.</param>
-    /// <returns>The customers whom the browsers belong to, as visitors.</returns>
+    /// <returns>The visitors whose history changed, and the browsers' newest customers.</returns>
     public async Task<IReadOnlyList<string>> HandOverAsync(
         IEnumerable<(string Visitor, DateTimeOffset At)> seen, CancellationToken cancellation)
     {
-        // One statement can change a customer's rows only once, so their browsers take turns.
         const string Sql = """
-            select anonymous_id, customer_id, row_number() over (partition by customer_id) as turn
+            select anonymous_id, customer_id
             from identities
             where anonymous_id = any(@Browsers)
                 and identified_at >= date_trunc('milliseconds', (@Times)[array_position(@Browsers, anonymous_id)])
@@ -98,7 +109,7 @@ internal sealed class BrowserLinks
         }
 
         await using var connection = await _database.OpenConnectionAsync(cancellation);
-        var links = await connection.QueryAsync<(string Browser, string Customer, long Turn)>(
+        var links = await connection.QueryAsync<(string Browser, string Customer)>(
             Sql,
             new
             {
@@ -106,19 +117,22 @@ internal sealed class BrowserLinks
                 Times = first.Select(one => one.At.ToUniversalTime()).ToArray(),
             },
             cancellation);
-        foreach (var turn in links.GroupBy(link => link.Turn))
+        if (links.Count == 0)
         {
-            // An erasure before this has left nothing to hand over; one after it finds the rows.
-            await using var transaction = await connection.BeginTransactionAsync(cancellation);
-            await ErasureLock.ShareAsync(connection, cancellation);
-            await HandOverAsync(
-                connection,
-                [.. turn.Select(link => (Visitor.Anonymous(link.Browser), Visitor.Customer(link.Customer)))],
-                cancellation);
-            await transaction.CommitAsync(cancellation);
+            return [];
         }
 
-        return [.. links.Select(link => Visitor.Customer(link.Customer)).Distinct()];
+        // An erasure before this has left nothing to hand over; one after it finds the rows.
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await ErasureLock.ShareAsync(connection, cancellation);
+        string[] browsers = [.. links.Select(link => link.Browser)];
+        await connection.ExecuteAsync(
+            "select from identities where anonymous_id = any(@browsers) order by anonymous_id for update",
+            new { browsers },
+            cancellation);
+        var changed = await HandOverAsync(connection, [.. browsers.Select(Visitor.Anonymous)], cancellation);
+        await transaction.CommitAsync(cancellation);
+        return [.. links.Select(link => Visitor.Customer(link.Customer)).Union(changed.Select(one => one.Visitor))];
     }
 
     private async Task WriteTogetherAsync(IReadOnlyList<BrowserLink> group, CancellationToken cancellation)
@@ -130,30 +144,33 @@ internal sealed class BrowserLinks
         var gone = await _erased.FindAsync(connection, group.Select(link => link.Customer), cancellation);
         var links = group
             .Where(link => added.Contains(link.Entry) && !gone.Contains(link.Customer))
-            .OrderBy(link => link.Browser, StringComparer.Ordinal)
             .ToArray();
-        if (links.Length > 0 && await LinkAsync(connection, links, cancellation) is { Length: > 0 } holding)
+        if (links.Length > 0)
         {
-            await HandOverAsync(connection, [.. holding.Select(link => (link.Browser, link.Customer))], cancellation);
+            await LinkAsync(connection, links, cancellation);
+            var changed = await HandOverAsync(connection, [.. links.Select(link => link.Browser)], cancellation);
+            foreach (var link in links)
+            {
+                link.Changed = [.. changed.Where(one => one.Browser == link.Browser).Select(one => one.Visitor)];
+            }
         }
 
         await transaction.CommitAsync(cancellation);
     }
 
-    // Returns the links that hold. As in feature store: the newest by the millisecond, then the greater customer id.
-    private static async Task<BrowserLink[]> LinkAsync(
+    private static async Task LinkAsync(
         NpgsqlConnection connection, BrowserLink[] links, CancellationToken cancellation)
     {
         const string Sql = """
             insert into identities as old (anonymous_id, customer_id, identified_at)
             select browser, customer, date_trunc('milliseconds', at)
             from unnest(@AnonymousIds, @CustomerIds, @Times) as link (browser, customer, at)
+            order by browser
             on conflict (anonymous_id) do update
             set customer_id = excluded.customer_id, identified_at = greatest(old.identified_at, excluded.identified_at),
                 updated_at = now()
             where excluded.customer_id = old.customer_id
                 or (excluded.identified_at, excluded.customer_id) > (old.identified_at, old.customer_id)
-            returning anonymous_id
             """;
 
         var columns = new
@@ -162,25 +179,32 @@ internal sealed class BrowserLinks
             CustomerIds = Array.ConvertAll(links, link => link.CustomerId),
             Times = Array.ConvertAll(links, link => link.At.UtcDateTime),
         };
-        var written = await connection.QueryAsync<string>(Sql, columns, cancellation);
-        return [.. links.IntersectBy(written, link => link.AnonymousId)];
+        await connection.ExecuteAsync(Sql, columns, cancellation);
+        await SignIns.AddAsync(
+            connection, links.Select(link => new SignIn(link.AnonymousId, link.CustomerId, link.At)), cancellation);
     }
 
-    private static Task HandOverAsync(
-        NpgsqlConnection connection, (string Browser, string Customer)[] links, CancellationToken cancellation) =>
-        connection.ExecuteAsync(
-            $"""
-            {HandOver};
-            update bought_orders set visitor = customer
-            from unnest(@Browsers, @Customers) as link (browser, customer)
-            where visitor = any(@Browsers) and visitor = browser
-            """,
-            new
-            {
-                Browsers = links.Select(link => link.Browser).ToArray(),
-                Customers = links.Select(link => link.Customer).ToArray(),
-            },
-            cancellation);
+    private static async Task<HashSet<(string Browser, string Visitor)>> HandOverAsync(
+        NpgsqlConnection connection, string[] browsers, CancellationToken cancellation)
+    {
+        const string Orders = """
+            update bought_orders o set visitor = target, browser = origin
+            from bought_orders placed, coalesce(placed.browser, placed.visitor) as origin,
+                textcat('c:', browser_owner(substr(origin, 3), coalesce(placed.placed_at, placed.recorded_at))) target
+            where (placed.visitor = any(@Browsers) or placed.browser = any(@Browsers))
+                and o.order_id = placed.order_id and placed.visitor <> target
+            """;
+
+        var parameters = new { Browsers = browsers };
+        var changed = new HashSet<(string, string)>();
+        while (await connection.QueryAsync<(string, string)>(HandOver, parameters, cancellation) is [_, ..] moved)
+        {
+            changed.UnionWith(moved);
+        }
+
+        await connection.ExecuteAsync(Orders, parameters, cancellation);
+        return changed;
+    }
 
     private static long KeyOf(string visitor) => visitor.GetHashCode(StringComparison.Ordinal);
 
@@ -189,5 +213,7 @@ internal sealed class BrowserLinks
         public string Customer { get; } = Visitor.Customer(CustomerId);
 
         public string Browser { get; } = Visitor.Anonymous(AnonymousId);
+
+        public IReadOnlyCollection<string> Changed { get; set; } = [];
     }
 }

@@ -22,12 +22,14 @@ internal sealed class OrderStore(NpgsqlDataSource database)
     {
         // An array of arrays would have to be rectangular: products are joined by a sign that no id holds.
         const string Sql = """
-            insert into bought_orders (order_id, visitor, products, day)
-            select order_id, visitor, string_to_array(products, e'\n'), day
-            from unnest(@Orders, @Visitors, @Products, @Days) as placed (order_id, visitor, products, day)
+            insert into bought_orders (order_id, visitor, products, day, placed_at)
+            select order_id, visitor, string_to_array(products, e'\n'), day, placed_at
+            from unnest(@Orders, @Visitors, @Products, @Days, @Times)
+                as placed (order_id, visitor, products, day, placed_at)
             order by order_id
             on conflict (order_id) do update
-            set visitor = excluded.visitor, products = excluded.products, day = excluded.day
+            set visitor = excluded.visitor, products = excluded.products, day = excluded.day,
+                placed_at = excluded.placed_at
             returning order_id, cancelled
             """;
 
@@ -45,6 +47,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
                 Visitors = orders.Select(order => order.Visitor).ToArray(),
                 Products = orders.Select(order => string.Join('\n', order.Products)).ToArray(),
                 Days = orders.Select(order => order.Day.ToDateTime(TimeOnly.MinValue)).ToArray(),
+                Times = orders.Select(order => order.PlacedAt.UtcDateTime).ToArray(),
             },
             cancellation);
         string[] cancelled = [.. noted.Where(order => order.Cancelled).Select(order => order.OrderId)];

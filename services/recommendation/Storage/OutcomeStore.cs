@@ -46,7 +46,8 @@ internal sealed class OutcomeStore(
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await ErasureLock.ShareAsync(connection, cancellation);
         var gone = await erased.FindAsync(connection, young.SelectMany(VisitorsOf), cancellation);
-        var kept = young.Where(one => !VisitorsOf(one).Any(gone.Contains)).ToArray();
+        var kept = young.Where(one => !VisitorsOf(one).Any(gone.Contains)
+            && !gone.Covers(VisitorsOf(one).FirstOrDefault(), one.OccurredAt)).ToArray();
         await connection.ExecuteAsync(
             Sql,
             new

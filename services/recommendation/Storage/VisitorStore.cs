@@ -50,7 +50,7 @@ internal sealed class VisitorStore
             insert into visitor_products (visitor, product_id, bought, last_at, hidden, hidden_at)
             values (@visitor, @productId, false, '-infinity', @hidden, @at)
             on conflict (visitor, product_id) do update
-            set hidden = excluded.hidden, hidden_at = excluded.hidden_at
+            set hidden = excluded.hidden, hidden_at = excluded.hidden_at, browser = null
             where excluded.hidden_at >= coalesce(visitor_products.hidden_at, '-infinity')
             """;
 
@@ -111,7 +111,8 @@ internal sealed class VisitorStore
             delete from visitor_products where visitor = any(@Visitors);
             delete from visitor_segments where visitor = any(@Visitors);
             delete from profiling_consents where customer_id = @customerId;
-            update bought_orders set visitor = null where visitor = any(@Visitors);
+            delete from sign_ins where customer_id = @customerId;
+            update bought_orders set visitor = null, browser = null where visitor = any(@Visitors);
             """;
 
         await using var connection = await _database.OpenConnectionAsync(cancellation);
@@ -148,8 +149,8 @@ internal sealed class VisitorStore
         var visitors = touches.Select(touch => touch.Visitor)
             .Concat(messages.SelectMany(message => message.Carts).Select(cart => cart.Visitor));
         var gone = await _erased.FindAsync(connection, visitors, cancellation);
-        var kept = touches.Where(touch => !gone.Contains(touch.Visitor)).ToArray();
-        var carts = messages.SelectMany(message => message.Carts).Where(cart => !gone.Contains(cart.Visitor));
+        var kept = touches.Where(touch => !gone.Covers(touch.Visitor, touch.At)).ToArray();
+        var carts = messages.SelectMany(message => message.Carts).Where(cart => !gone.Covers(cart.Visitor, cart.At));
         var missing = await ReadMissingAsync(connection, kept, carts, cancellation);
 
         await UpsertTouchesAsync(connection, kept.Concat(missing), cancellation);
@@ -159,7 +160,7 @@ internal sealed class VisitorStore
         await OrderStore.AddAsync(
             connection,
             [
-                .. baskets.Select(basket => basket.Visitor is { } visitor && gone.Contains(visitor)
+                .. baskets.Select(basket => gone.Covers(basket.Visitor, basket.PlacedAt)
                     ? basket with { Visitor = null }
                     : basket),
             ],
@@ -249,19 +250,22 @@ internal sealed class VisitorStore
         // order they arrive.
         const string Sql = """
             insert into visitor_products (
-                visitor, product_id, bought, wished, last_at, in_cart, cart_at, rating, rated_at, wished_at)
+                visitor, product_id, bought, wished, last_at, in_cart, cart_at, rating, rated_at, wished_at, first_at)
             select visitor, product_id, bought, wished, coalesce(last_at, '-infinity'), in_cart, cart_at, rating,
-                rated_at, wished_at
+                rated_at, wished_at, first_at
             from unnest(
                     @Visitors, @Products, @Bought, @Wished, @Times, @InCart, @CartTimes, @Ratings, @RatingTimes,
-                    @WishTimes)
+                    @WishTimes, @FirstTimes)
                 as touched (
-                    visitor, product_id, bought, wished, last_at, in_cart, cart_at, rating, rated_at, wished_at)
+                    visitor, product_id, bought, wished, last_at, in_cart, cart_at, rating, rated_at, wished_at,
+                    first_at)
             on conflict (visitor, product_id) do update
             set bought = visitor_products.bought or excluded.bought,
                 wished = case when excluded.wished_at >= coalesce(visitor_products.wished_at, '-infinity')
                     then excluded.wished else visitor_products.wished end,
                 wished_at = greatest(visitor_products.wished_at, excluded.wished_at),
+                browser = null,
+                first_at = least(first_event(visitor_products), excluded.first_at),
                 last_at = greatest(visitor_products.last_at, excluded.last_at),
                 in_cart = case
                     when excluded.cart_at is null then visitor_products.in_cart
@@ -294,6 +298,7 @@ internal sealed class VisitorStore
                 Wished = rows.Select(row => row.LastOfWishes?.Kind == TouchKind.Wished).ToArray(),
                 WishTimes = rows.Select(row => row.LastOfWishes?.At).ToArray(),
                 Times = rows.Select(row => row.LastTouched).ToArray(),
+                FirstTimes = rows.Select(row => row.Touches.Min(touch => touch.At)).ToArray(),
                 InCart = rows.Select(row => row.LastOfCart?.Kind == TouchKind.Added).ToArray(),
                 CartTimes = rows.Select(row => row.LastOfCart?.At).ToArray(),
                 Ratings = rows.Select(row => row.LastRated?.Rating).ToArray(),

@@ -12,8 +12,11 @@ public sealed record CustomerErased
     /// <summary>The customer to erase; services keep only a keyed hash of it afterwards.</summary>
     public required string CustomerId { get; init; }
 
-    /// <summary>The browser ids that belonged to the customer.</summary>
+    /// <summary>The browser ids that belonged to the customer alone.</summary>
     public IReadOnlyList<string> AnonymousIds { get; init; } = [];
+
+    /// <summary>The customer's periods on shared browsers. Anonymous events within them are erased too.</summary>
+    public IReadOnlyList<BrowserPeriod> SharedBrowsers { get; init; } = [];
 
     /// <summary>When erasure was requested, UTC.</summary>
     public required DateTimeOffset RequestedAt { get; init; }

@@ -74,6 +74,16 @@ public sealed class OnlineFeatures(
         }
     }
 
+    /// <summary>Removes an entity's aggregates, but not its links, from every generation that is written.</summary>
+    public async Task ResetAsync(EntityKey entity, CancellationToken cancellation)
+    {
+        await refresh(cancellation);
+        foreach (var generation in written())
+        {
+            await InGeneration(generation).ResetAsync(entity, cancellation);
+        }
+    }
+
     /// <summary>Takes an id out of the distinct counts of entities, in every generation that is written.</summary>
     public async Task RemoveMemberAsync(
         IReadOnlyList<EntityKey> entities, string member, CancellationToken cancellation)

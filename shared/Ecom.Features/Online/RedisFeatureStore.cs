@@ -139,6 +139,16 @@ public sealed class RedisFeatureStore(
             database.KeyDeleteAsync([KeyOf(entity), AppliedKeyOf(entity)])));
     }
 
+    /// <summary>Removes the aggregates of an entity, so that they can be recomputed, and keeps its links.</summary>
+    public async Task ResetAsync(EntityKey entity, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        using var span = Start("HDEL", 1);
+        var fields = await database.HashKeysAsync(KeyOf(entity));
+        await database.HashDeleteAsync(KeyOf(entity), [.. fields.Where(name => !name.StartsWith(StateCodec.LinkHead))]);
+        await database.KeyDeleteAsync(AppliedKeyOf(entity));
+    }
+
     /// <summary>Takes a person's id out of what other entities hold of it: members of distinct counts, links.</summary>
     /// <param name="entities">The entities that may hold it.</param>
     /// <param name="member">The id, for example of an erased customer.</param>

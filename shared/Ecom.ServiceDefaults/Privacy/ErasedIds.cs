@@ -29,15 +29,26 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
         await connection.ExecuteAsync(Sql, new { Hashes = HashesOf(ids) }, cancellation);
     }
 
+    /// <summary>Remembers an erased customer's period on a shared browser, in the open transaction.</summary>
+    public Task RememberPeriodAsync(
+        NpgsqlConnection connection,
+        string browser,
+        DateTimeOffset from,
+        DateTimeOffset until,
+        CancellationToken cancellation) => connection.ExecuteAsync(
+            "insert into erased_periods values (@Hash, @from, @until) on conflict do nothing",
+            new { Hash = HashesOf([browser])[0], from, until },
+            cancellation);
+
     /// <summary>Which of the ids were erased; null and empty ids never were.</summary>
-    public async Task<IReadOnlySet<string>> FindAsync(
+    public async Task<ErasedSet> FindAsync(
         NpgsqlConnection connection, IEnumerable<string?> ids, CancellationToken cancellation)
     {
         await using var batch = new NpgsqlBatch(connection);
         var question = Ask(batch, ids);
         if (question.IsEmpty)
         {
-            return new HashSet<string>();
+            return new ErasedSet([], []);
         }
 
         await using var reader = await batch.ExecuteReaderAsync(cancellation);
@@ -48,7 +59,11 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
     /// <returns>Reads the answer, when the reader stands before it.</returns>
     public ErasedQuestion Ask(NpgsqlBatch batch, IEnumerable<string?> ids)
     {
-        const string Sql = "select array_position($1, id_hash) from erased_ids where id_hash = any($1)";
+        const string Sql = """
+            select array_position($1, id_hash), null, null from erased_ids where id_hash = any($1)
+            union all
+            select array_position($1, id_hash), starts_at, ends_at from erased_periods where id_hash = any($1)
+            """;
 
         string[] asked = [.. ids.OfType<string>().Where(id => id.Length > 0).Distinct()];
         batch.Add(Sql, new NpgsqlParameter<byte[][]> { TypedValue = HashesOf(asked) });
@@ -78,15 +93,24 @@ public sealed class ErasedQuestion
     internal bool IsEmpty => _ids.Length == 0;
 
     /// <summary>Reads the result of the question, and no other.</summary>
-    public async Task<IReadOnlySet<string>> ReadAsync(NpgsqlDataReader reader, CancellationToken cancellation)
+    public async Task<ErasedSet> ReadAsync(NpgsqlDataReader reader, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(reader);
         var erased = new HashSet<string>();
+        var periods = new List<(string, DateTimeOffset, DateTimeOffset)>();
         while (await reader.ReadAsync(cancellation))
         {
-            erased.Add(_ids[reader.GetInt32(0) - 1]);
+            var id = _ids[reader.GetInt32(0) - 1];
+            if (reader.IsDBNull(1))
+            {
+                erased.Add(id);
+            }
+            else
+            {
+                periods.Add((id, reader.GetDateTime(1), reader.GetDateTime(2)));
+            }
         }
 
-        return erased;
+        return new ErasedSet(erased, periods);
     }
 }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using DbUp;
+using DbUp.Engine;
 using DbUp.Engine.Output;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -46,9 +47,11 @@ internal sealed partial class Migrator(
         using var notice = new Timer(_ => LogSlow(), null, _noticeAfter, Timeout.InfiniteTimeSpan);
         await locking.ExecuteNonQueryAsync(cancellation);
 
+        // The common migrations run first, so that a service's own can build on them.
+        var first = new SqlScriptOptions { RunGroupOrder = 0 };
         var result = DeployChanges.To
             .PostgresqlDatabase(new DbUp.Postgresql.PostgresqlConnectionManager(database))
-            .WithScriptsEmbeddedInAssembly(typeof(Migrator).Assembly, IsMigration)
+            .WithScriptsEmbeddedInAssembly(typeof(Migrator).Assembly, IsMigration, first)
             .WithScriptsEmbeddedInAssembly(migrations, IsMigration)
             .JournalToPostgresqlTable(identity.Schema, "schema_migrations")
             .WithTransactionPerScript()

@@ -45,7 +45,7 @@ public sealed class FeatureStorePlanTests(Backends backends)
                {{_at}} - interval '500000 minutes' / {{Many}} * i, 'c' || i / 4, 'b' || i / 4, 'p' || i % 1000,
                'r' || i, 's' || i / 4, 'd' || i / 4, 'i' || i / 4, 'n' || i / 100, 'k' || i / 4, 100, false
         from generate_series(1, {{Many}}) i;
-        insert into identities select 'b' || i, 'c' || i, {{_at}} from generate_series(1, {{Many}}) i;
+        insert into sign_ins select 'b' || i, {{_at}}, 'c' || i from generate_series(1, {{Many}}) i;
         insert into waiting_disputes
         select gen_random_uuid(), gen_random_uuid(), 'w' || i, {{_at}}, false from generate_series(1, {{Many}}) i;
         insert into generations (generation, state, definitions)
@@ -107,6 +107,7 @@ public sealed class FeatureStorePlanTests(Backends backends)
             EventId = Guid.NewGuid(),
             CustomerId = "c1",
             AnonymousIds = ["b1"],
+            SharedBrowsers = [new() { AnonymousId = "b2", From = DateTimeOffset.UnixEpoch, Until = _now }],
             RequestedAt = _now,
             PartitionKey = "c1",
         };

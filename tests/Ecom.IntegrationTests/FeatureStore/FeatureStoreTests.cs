@@ -241,7 +241,7 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
         await PublishAsync(ShopMessages.Identified(_now.AddDays(-2), "c11b", "a11"));
         await PublishAsync(ShopMessages.Viewed(_now.AddDays(-2), "c11b", "p11", anonymous: "a11"));
         await PublishAsync(ShopMessages.Viewed(_now.AddDays(-1), null, "p11", anonymous: "a11"));
-        await WaitForAsync("customer", "c11b", "customer_views_30d", 2);
+        await fixture.QuiesceAsync();
 
         await fixture.PublishAsync(Guid.NewGuid(), new CustomerErased
         {
@@ -252,10 +252,10 @@ public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixtu
             PartitionKey = "c11",
         });
 
-        await WaitForAsync("customer", "c11b", "customer_views_30d", 1);
-        await PublishAsync(ShopMessages.Viewed(_now.AddHours(-1), "c11b", "p11", anonymous: "a11"));
-        await WaitForAsync("customer", "c11b", "customer_views_30d", 2);
         await fixture.QuiesceAsync();
+        await PublishAsync(ShopMessages.Viewed(_now.AddHours(-1), "c11b", "p11", anonymous: "a11"));
+        await fixture.QuiesceAsync();
+        Assert.Equal(2, await NumberAsync("customer", "c11b", "customer_views_30d"));
         var online = fixture.First.Services.GetRequiredService<OnlineFeatures>().Active;
         var other = await online.ReadStoredAsync(new EntityKey(EntityKind.Customer, "c11b"), default);
         Assert.Empty(other.AnonymousIds);

@@ -303,6 +303,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
             EventId = Guid.NewGuid(),
             CustomerId = $"c{Many + 1}",
             AnonymousIds = ["b1"],
+            SharedBrowsers = new SharedTablet("b2", DateTimeOffset.UtcNow).AnnErased.SharedBrowsers,
             RequestedAt = _now,
             PartitionKey = "c",
         };

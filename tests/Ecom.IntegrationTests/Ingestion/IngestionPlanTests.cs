@@ -85,6 +85,22 @@ public sealed class IngestionPlanTests(Backends backends)
     }
 
     [Fact]
+    public async Task A_shared_browser_is_divided_without_reading_the_others()
+    {
+        await RunAsync($"""
+            insert into identities select 'b' || i, 'c' || i, now() from generate_series(10, {Many}) i;
+            insert into sign_ins select anonymous_id, now(), customer_id from identities;
+            insert into identities values ('b12', 'other', now() + interval '1 day');
+            analyze identities, sign_ins;
+            """);
+
+        await AssertCheapAsync<CustomerData>(
+            async data => Assert.Equal(10, (await data.ExportAsync("c12", default))!.Events.Count));
+        await AssertCheapAsync<CustomerData>(
+            async data => Assert.True(await data.EraseAsync("c12", default) is { Events: 10, Browsers: 0 }));
+    }
+
+    [Fact]
     public async Task Statements_on_the_log_are_not_planned_again_for_each_call()
     {
         await using var database = NpgsqlDataSource.Create(

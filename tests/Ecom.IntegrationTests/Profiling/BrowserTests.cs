@@ -36,32 +36,19 @@ public sealed class BrowserTests(Backends backends) : ProfilingFixture(backends)
     }
 
     [Fact]
-    public async Task A_shared_browser_belongs_to_each_customer_and_what_they_did_themselves_to_them_alone()
-    {
-        await PublishAsync(Order("o1", null, Now, pounds: 50, browser: "shared"));
-        await PublishAsync(Identified("ann", null, Now, browser: "shared"));
-        await PublishAsync(Order("o2", "ann", Now, pounds: 1, browser: "shared"));
-        await PublishAsync(Identified("bob", null, Now, browser: "shared"));
-        await PublishAsync(Visit("bob", Now, browser: "shared"));
-        await PublishAsync(Visit(null, Now, browser: "shared"));
-
-        await ReadProfileAsync("ann", p => p is { Orders: 2, Spent: 5_100, Views: 2 });
-        await ReadProfileAsync("bob", p => p is { Orders: 1, Spent: 5_000, Views: 4 });
-    }
-
-    [Fact]
     public async Task Erasure_takes_the_browsers_past_too_and_nothing_of_it_comes_back()
     {
         await PublishAsync(Order("o1", null, Now, browser: "shared"));
         await PublishAsync(Refund("r1", "o1", null, Now, browser: "shared"));
         await PublishAsync(Visit(null, Now, browser: "shared"));
         await PublishAsync(Identified("ann", null, Now, browser: "shared"));
-        await PublishAsync(Identified("bob", null, Now, browser: "shared"));
+        await PublishAsync(Identified("bob", null, Now.AddDays(1), browser: "shared"));
         await PublishAsync(Order("o2", "bob", Now, pounds: 2, browser: "shared"));
         await ReadProfileAsync("ann", p => p is { Orders: 1, Refunded: 300, Views: 2 });
-        await ReadProfileAsync("bob", p => p is { Orders: 2, Refunded: 300, Views: 2 });
+        await ReadProfileAsync("bob", p => p is { Orders: 1, Refunded: 0, Views: 0 });
 
         await PublishAsync(Erased("ann", Now, "shared"));
+        await ConsumedAsync();
         await ReadProfileAsync("bob", p => p is { Orders: 1, Spent: 200, Refunded: 0, Views: 0 });
         await PublishAsync(Visit(null, Now, browser: "shared"));
         await PublishAsync(Order("o3", null, Now, browser: "shared"));
@@ -71,6 +58,7 @@ public sealed class BrowserTests(Backends backends) : ProfilingFixture(backends)
         await ReadProfileAsync("bob", p => p is { Orders: 2, Spent: 400, Country: "GB" });
         await Eventually.BeTrueAsync(async () => await CountAsync("orders") == 4);
         Assert.Equal(0, await CountAsync("browsers") + await CountAsync("customer_browsers"));
+        Assert.Equal(0, await CountAsync("browser_visits") + await CountAsync("sign_ins"));
         Assert.Equal(0, await CountAsync("orders where anonymous_id is not null") + await CountAsync("refunds"));
         await Eventually.ReadAsync(
             async () =>

@@ -90,12 +90,16 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
         await PublishAsync(Refund("part", "guest", null, Now.AddDays(-8), pounds: 100, browser: "tablet"));
         foreach (var customer in new[] { "ann", "bob" })
         {
-            await PublishAsync(Person(customer, null, null, "Brest") with { AnonymousId = "tablet" });
+            await PublishAsync(Person(customer, null, null, "Brest") with
+            {
+                AnonymousId = "tablet",
+                IdentifiedAt = _today.AddDays(customer == "ann" ? -9 : -8),
+            });
         }
 
         await PublishAsync(Order("own", "bob", Now.AddDays(-7), pounds: 10));
         await ReadProfileAsync("ann", profile => profile is { Orders: 1, Refunded: 10_000 });
-        await ReadProfileAsync("bob", profile => profile is { Orders: 2, Refunded: 10_000 });
+        await ReadProfileAsync("bob", profile => profile is { Orders: 1, Refunded: 0 });
         await SettleAsync();
 
         Assert.Equal(["Brest 2 2 2 61000"], await ReadAsync("city"));

@@ -89,7 +89,12 @@ public sealed class ProfilingPlanTests(Backends backends)
         await AssertCheapAsync<CustomerHoldings>(
             async held => Assert.Single(await held.ReadProductsAsync("c1", default)));
         await AssertCheapAsync<CustomerHoldings>(held => held.ReadAudiencesAsync("c1", default));
-        await AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync("c1", ["b1"], default));
+        var erased = new SharedTablet("b2", DateTimeOffset.UtcNow).AnnErased with
+        {
+            CustomerId = "c1",
+            AnonymousIds = ["b1"],
+        };
+        await AssertCheapAsync<Erasure>(erasure => erasure.EraseAsync(erased, default));
     }
 
     [Fact]

@@ -24,7 +24,7 @@ public sealed class BrowserLinkTests(Backends backends) : IClassFixture<Backends
         await connection.ExecuteAsync("analyze visitor_products");
 
         var plan = await connection.QueryAsync<string>(
-            $"explain {BrowserLinks.HandOver}", new { Browsers = new[] { "a:7" }, Customers = new[] { "c:ann" } });
+            $"explain {BrowserLinks.HandOver}", new { Browsers = new[] { "a:7" } });
 
         Assert.DoesNotContain(plan, line => line.Contains("Seq Scan on visitor_products", StringComparison.Ordinal));
     }
@@ -48,7 +48,7 @@ public sealed class BrowserLinkTests(Backends backends) : IClassFixture<Backends
             await SignInAsync(host, customer, minute);
 
             Assert.Equal(owner, await connection.QuerySingleAsync<string>("select customer_id from identities"));
-            Assert.Equal(customer == owner ? $"c:{owner}" : "a:b", await connection.QuerySingleAsync<string>(
+            Assert.Equal($"c:{owner}", await connection.QuerySingleAsync<string>(
                 "select visitor from visitor_products where product_id = @Id", new { Id = $"p{product}" }));
         }
     }

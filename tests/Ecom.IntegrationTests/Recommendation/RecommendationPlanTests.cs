@@ -29,6 +29,7 @@ public sealed class RecommendationPlanTests(Backends backends)
         select 'p' || i, 1, 'Tea', true, now() - make_interval(secs => i) from generate_series(1, {{Many}}) i;
         insert into product_days (product_id, day, orders, carts, views)
         select 'p' || i % 20, current_date - i / 20, 1, 1, 1 from generate_series(1, 7200) i;
+        insert into sign_ins select 'b' || i, now(), 'c' || i from generate_series(1, {{Many}}) i;
         insert into identities select 'b' || i, 'c' || i from generate_series(1, {{Many}}) i;
         insert into visitor_products (visitor, product_id, bought, last_at, rating, rated_at)
         select visitor, 'p' || i, true, now(), 5, now()
@@ -180,6 +181,8 @@ public sealed class RecommendationPlanTests(Backends backends)
                 },
             ],
             default));
+        await AssertCheapAsync<SharedBrowserErasure>(
+            erasure => erasure.EraseAsync(new SharedTablet("b2", DateTimeOffset.UtcNow).AnnErased, default));
         await AssertCheapAsync<VisitorStore>(store => store.EraseAsync(Entry(), "c1", ["b1"], default));
         await AssertCheapAsync<OutcomeStore>(store => store.EraseAsync(["c:c1", "a:b1"], default));
         await AssertCheapAsync<SampleStore>(store => store.EraseAsync(["c:c1", "a:b1"], default));

@@ -37,7 +37,7 @@ internal sealed class RunningShop : IAsyncDisposable
     private static readonly (string Schema, string Sql)[] _effects =
     [
         ("feature_store", "select id || ' ' || line || ' ' || kind || ' ' || at from shop_events"),
-        ("feature_store", "select anonymous || ' is ' || customer from identities"),
+        ("feature_store", "select s::text from sign_ins s"),
         ("fraud", "select payment_id || ' ' || base_amount from decisions"),
         ("fraud", "select payment_id from uncounted"),
         ("fraud", "select s::text from sightings s"),

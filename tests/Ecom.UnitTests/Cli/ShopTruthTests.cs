@@ -36,6 +36,32 @@ public sealed class ShopTruthTests
     }
 
     [Fact]
+    public void An_anonymous_event_on_a_shared_browser_is_in_one_profile_and_in_no_features()
+    {
+        var truth = new ShopTruth();
+        foreach (var (customer, minute) in new[] { ("cy", 520), ("ann", 100), ("ann", 500), ("bob", 300) })
+        {
+            truth.Add(new CustomerIdentified
+            {
+                EventId = Guid.NewGuid(), CustomerId = customer, AnonymousId = "b", Source = new Source(),
+                IdentifiedAt = _now.AddMinutes(minute), ReceivedAt = _now, PartitionKey = customer,
+            });
+        }
+
+        foreach (var minute in new[] { 0, 269, 270, 400, 509, 510, 900 })
+        {
+            truth.Add(Order($"o{minute}", minute, browser: "b") with { PlacedAt = _now.AddMinutes(minute) });
+        }
+
+        truth.Add(Refund("r", "o400", 7, browser: "b") with { RefundedAt = _now.AddDays(1) });
+
+        Assert.Equal([0, 269, 509], truth.InProfile("ann").Select(deed => deed.Amount));
+        Assert.Equal([270, 400, 7], truth.InProfile("bob").Select(deed => deed.Amount));
+        Assert.Equal([510, 900], truth.InProfile("cy").Select(deed => deed.Amount));
+        Assert.Empty(truth.Of("bob"));
+    }
+
+    [Fact]
     public void Robots_count_nothing()
     {
         var truth = new ShopTruth();

@@ -90,7 +90,7 @@ public sealed class GradedWindowTests
 
     [Fact]
     public void A_set_of_plain_definitions_keeps_its_version() =>
-        Assert.Equal("76a121d5d87f", Given.EverySort().Version);
+        Assert.Equal("00569e365e39", Given.EverySort().Version);
 
     private static ShopEvent[] OneADay(int days) =>
         [.. Enumerable.Range(0, days).Select(day => Given.Order(Given.Noon.AddDays(-day), 1, null, day))];

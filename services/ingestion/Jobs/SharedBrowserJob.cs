@@ -1,0 +1,11 @@
+using Ecom.Ingestion.Storage;
+using Ecom.ServiceDefaults.Jobs;
+
+namespace Ecom.Ingestion.Jobs;
+
+/// <summary>Publishes the earlier sign-ins of browsers that have become shared.</summary>
+internal sealed class SharedBrowserJob(SharedBrowsers browsers, Leases leases, ILogger<SharedBrowserJob> logger)
+    : LeasedJob("shared-browsers", TimeSpan.FromSeconds(5), leases, logger)
+{
+    protected override Task RunAsync(CancellationToken cancellation) => browsers.PublishPendingAsync(cancellation);
+}
