@@ -50,8 +50,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         await LeaveRingAsync(connection, message.CustomerId, cancellation);
         await RemoveFromListsAsync(
             connection, [message.CustomerId, .. anonymous], clock.GetUtcNow().UtcDateTime, cancellation);
-        await DeleteCasesAsync(
-            connection, message.CustomerId, [.. keys, .. shared.Select(id => $"customer:{id}|")], cancellation);
+        await DeleteCasesAsync(connection, message.CustomerId, keys, shared, cancellation);
         await online.RemoveAsync(
             [
                 new EntityKey(EntityKind.Customer, message.CustomerId),
@@ -123,7 +122,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
 
     // A case without alerts goes, notes and events and all; one that has others' alerts goes on without this customer.
     private static async Task DeleteCasesAsync(
-        NpgsqlConnection connection, string customerId, string[] keys, CancellationToken cancellation)
+        NpgsqlConnection connection, string customerId, string[] keys, string[] shared, CancellationToken cancellation)
     {
         // Each key ends with "|", and "}" is the next character.
         const string Keyed = """
@@ -138,10 +137,12 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
             where (customer_id = @customerId or case_id = any(@keyed))
                 and not exists (select from alerts where alerts.case_id = cases.case_id);
             update cases set customer_id = null where customer_id = @customerId;
-            update cases set dedup_base = null where case_id = any(@keyed);
+            update cases set dedup_base = null where case_id = any(@keyed) and dedup_base ^@ any(@keys);
             """;
 
-        var keyed = (await connection.QueryAsync<Guid>(Keyed, new { keys }, cancellation)).ToArray();
-        await connection.ExecuteAsync(Delete, new { customerId, keyed }, cancellation);
+        // A remaining case of a shared browser keeps its key, because the browser stays in use.
+        string[] all = [.. keys, .. shared.Select(id => $"customer:{id}|")];
+        var keyed = (await connection.QueryAsync<Guid>(Keyed, new { keys = all }, cancellation)).ToArray();
+        await connection.ExecuteAsync(Delete, new { customerId, keyed, keys }, cancellation);
     }
 }
