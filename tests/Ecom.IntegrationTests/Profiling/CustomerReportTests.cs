@@ -93,7 +93,7 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
             await PublishAsync(Person(customer, null, null, "Brest") with
             {
                 AnonymousId = "tablet",
-                IdentifiedAt = _today.AddDays(customer == "ann" ? -9 : -8),
+                IdentifiedAt = Now.AddDays(customer == "ann" ? -9 : -8),
             });
         }
 
