@@ -10,7 +10,7 @@ internal sealed partial class ShopFile(
     Shop shop, IOptionsFactory<ShopOptions> read, IConfiguration configuration, ILogger<ShopFile> logger)
     : Follower("the shop's file", TimeSpan.FromSeconds(2), logger)
 {
-    private DateTime _taken;
+    private string? _loadedText;
 
     /// <summary>Fills options from the file, and over it from the configuration itself.</summary>
     public static void Bind(ShopOptions options, IConfiguration configuration)
@@ -27,18 +27,18 @@ internal sealed partial class ShopFile(
 
     public static string? PathIn(IConfiguration configuration) => configuration[$"{ShopOptions.Section}:Path"];
 
-    protected override Task FollowAsync(CancellationToken cancellation)
+    protected override async Task FollowAsync(CancellationToken cancellation)
     {
-        var version = File.GetLastWriteTimeUtc(PathIn(configuration)!);
-        if (version != _taken)
+        // The content is compared because a symbolic link keeps its time when its target changes.
+        var path = PathIn(configuration);
+        var text = File.Exists(path) ? await File.ReadAllTextAsync(path, cancellation) : "{}";
+        if (text != _loadedText)
         {
             // A wrong file keeps failing, so that it is shown; the last right one stays in force.
             shop.Become(read.Create(Options.DefaultName));
-            _taken = version;
+            _loadedText = text;
             LogTaken(shop.TimeZone.Id, shop.BaseCurrency);
         }
-
-        return Task.CompletedTask;
     }
 
     [LoggerMessage(

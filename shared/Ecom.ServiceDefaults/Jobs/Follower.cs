@@ -18,7 +18,7 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
     private readonly Outage _outage = new();
 
     /// <summary>A sentence that says what is stale, without the cause; null if the last read worked.</summary>
-    public string? Trouble => _outage.IsOngoing ? $"Cannot read {what}." : null;
+    public virtual string? Trouble => _outage.IsOngoing ? $"Cannot read {what}." : null;
 
     /// <summary>Completed reads, including those that failed.</summary>
     internal long Cycles { get; private set; }

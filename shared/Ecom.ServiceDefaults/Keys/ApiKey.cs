@@ -15,6 +15,9 @@ public sealed record ApiKey
     /// <summary>What it may do.</summary>
     public required IReadOnlyList<string> Scopes { get; init; }
 
+    /// <summary>The instant from which it is rejected; null if it never expires.</summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
+
     /// <summary>Its own rate limit; null for the default.</summary>
     public int? RequestsPerSecond { get; init; }
 

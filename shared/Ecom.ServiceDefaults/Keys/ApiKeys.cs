@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Ecom.ServiceDefaults.Jobs;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -11,14 +10,18 @@ namespace Ecom.ServiceDefaults.Keys;
 /// <summary>
 /// The keys that this service accepts, read from a file of hashes and reloaded when the file changes.
 /// </summary>
-public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, ILogger<ApiKeys> logger) : BackgroundService
+public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvider clock, ILogger<ApiKeys> logger)
+    : Follower("the key file", TimeSpan.FromSeconds(2), logger)
 {
     /// <summary>Name of the authentication scheme that reads keys from requests.</summary>
     public const string Scheme = "ApiKey";
 
-    private static readonly TimeSpan _pollInterval = TimeSpan.FromSeconds(2);
     private volatile IReadOnlyList<ApiKey> _keys = [];
-    private DateTime _loadedVersion;
+    private volatile string? _badEntries;
+    private string? _loadedText;
+
+    /// <summary>Says that the file cannot be read, or names its bad entries; null if all is well.</summary>
+    public override string? Trouble => base.Trouble ?? _badEntries;
 
     /// <summary>Finds the key's client, in time that does not depend on which hash matches.</summary>
     /// <returns>Null if no client has this key.</returns>
@@ -31,7 +34,7 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, ILogger<Api
         ApiKey? found = null;
         foreach (var candidate in _keys)
         {
-            if (CryptographicOperations.FixedTimeEquals(candidate.Hash, hash))
+            if (CryptographicOperations.FixedTimeEquals(candidate.Hash, hash) && IsValid(candidate))
             {
                 found = candidate;
             }
@@ -41,7 +44,7 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, ILogger<Api
     }
 
     /// <summary>Whether pages of an origin may use any of the keys; which one they use is seen when they do.</summary>
-    public bool AllowOrigin(string origin) => _keys.Any(key => key.Origins?.Allow(origin) is true);
+    public bool AllowOrigin(string origin) => _keys.Any(key => IsValid(key) && key.Origins?.Allow(origin) is true);
 
     /// <summary>Whether all keys of a client are public, so that anybody may have sent what came with them.</summary>
     public bool IsPublic(string client)
@@ -52,91 +55,54 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, ILogger<Api
 
     /// <summary>How many clients have a scope, or admin: whether somebody else could approve what one did.</summary>
     public int CountClients(string scope) => _keys
+        .Where(IsValid)
         .Where(key => key.Scopes.Contains(scope) || key.Scopes.Contains(Keys.Scopes.Admin))
         .Select(key => key.Client)
         .Distinct(StringComparer.Ordinal)
         .Count();
 
-    /// <summary>
-    /// Loads the file once before the service answers requests; a missing or broken file refuses every key.
-    /// </summary>
-    public override Task StartAsync(CancellationToken cancellationToken)
-    {
-        LoadIfChanged();
-        return base.StartAsync(cancellationToken);
-    }
-
     /// <inheritdoc />
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task FollowAsync(CancellationToken cancellation)
     {
-        var ticks = new SharedTicks(_pollInterval);
-        while (await ticks.WaitAsync(stoppingToken))
+        // The content is compared because a symbolic link keeps its time when its target changes.
+        var path = options.Value.Path ?? throw new InvalidOperationException("Keys:Path is not set.");
+        var text = await File.ReadAllTextAsync(path, cancellation);
+        if (text != _loadedText)
         {
-            LoadIfChanged();
+            Load(JsonSerializer.Deserialize<KeyFile>(text, JsonSerializerOptions.Web)?.Keys
+                ?? throw new JsonException($"{path} has no list \"keys\"."));
+            _loadedText = text;
         }
     }
 
-    private void LoadIfChanged()
+    private static string NameOf(JsonElement entry, int index) =>
+        entry.ValueKind == JsonValueKind.Object
+        && entry.TryGetProperty("client", out var client) && client.ValueKind == JsonValueKind.String
+            ? $"entry {index + 1} ({client})"
+            : $"entry {index + 1}";
+
+    private bool IsValid(ApiKey key) => key.ExpiresAt is not { } end || clock.GetUtcNow() < end;
+
+    private void Load(IReadOnlyList<JsonElement> entries)
     {
-        var path = options.Value.Path;
-        if (path is null || !File.Exists(path))
-        {
-            LogNoFile(path);
-            return;
-        }
+        var bad = new List<string>();
+        _keys = [.. entries.Select(Read).OfType<ApiKey>()];
+        _badEntries = bad.Count == 0 ? null : $"The key file has mistakes in {string.Join(", ", bad.Distinct())}.";
+        LogLoaded(_keys.Count);
 
-        var version = File.GetLastWriteTimeUtc(path);
-        if (version == _loadedVersion)
+        ApiKey? Read(JsonElement entry, int index) => KeyEntry.Read(entry, mistake =>
         {
-            return;
-        }
-
-        try
-        {
-            var file = JsonSerializer.Deserialize<KeyFile>(File.ReadAllBytes(path), JsonSerializerOptions.Web);
-            _keys = [.. (file?.Keys ?? []).Select(ToKey)];
-            _loadedVersion = version;
-            LogLoaded(_keys.Count);
-        }
-        catch (Exception error) when (error is JsonException or IOException or FormatException)
-        {
-            // A file caught half-written is read again in two seconds; the keys known so far stay valid.
-            LogUnreadable(error, path);
-        }
+            var name = NameOf(entry, index);
+            bad.Add(name);
+            LogBadEntry(name, mistake);
+        });
     }
-
-    private ApiKey ToKey(KeyEntry entry) => new()
-    {
-        Client = entry.Client,
-        Hash = Convert.FromHexString(entry.Sha256),
-        Scopes = entry.Scopes,
-        RequestsPerSecond = entry.RequestsPerSecond,
-        VisitorRequestsPerSecond = entry.VisitorRequestsPerSecond,
-        Origins = entry.Origins is { } origins
-            ? new Origins(origins, wrong => LogNoOrigin(wrong, entry.Client))
-            : null,
-    };
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Count} API keys loaded")]
     private partial void LogLoaded(int count);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "No key file at {Path}: every request with a key is refused")]
-    private partial void LogNoFile(string? path);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Key file, {Entry}: {Mistake}")]
+    private partial void LogBadEntry(string entry, string mistake);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Key file {Path} cannot be read")]
-    private partial void LogUnreadable(Exception error, string path);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message =
-        "\"{Origin}\" of {Client}'s key is not an origin. Write scheme and host: https://shop.example")]
-    private partial void LogNoOrigin(string origin, string client);
-
-    private sealed record KeyFile(IReadOnlyList<KeyEntry> Keys);
-
-    private sealed record KeyEntry(
-        string Client,
-        string Sha256,
-        IReadOnlyList<string> Scopes,
-        int? RequestsPerSecond,
-        int? VisitorRequestsPerSecond,
-        IReadOnlyList<string>? Origins);
+    private sealed record KeyFile(IReadOnlyList<JsonElement>? Keys);
 }
