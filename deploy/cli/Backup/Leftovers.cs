@@ -23,8 +23,11 @@ internal static class Leftovers
         {
             await using var redis = await ConnectionMultiplexer.ConnectAsync(servers.Redis);
             await redis.GetDatabase().PingAsync();
-            await using var broker =
-                await new ConnectionFactory { Uri = servers.RabbitMq }.CreateConnectionAsync(cancellation);
+            await using var broker = await ConnectAsync(servers.RabbitMq, cancellation);
+        }
+        catch (BrokerUnreachableException failure) when (BrokerTls.DescribeFailure(failure) is { } reason)
+        {
+            throw new SetupException($"{reason} Check ECOM_RABBITMQ. No data was changed.", failure);
         }
         catch (Exception failure) when (failure is RedisException or TimeoutException or BrokerUnreachableException)
         {
@@ -41,6 +44,9 @@ internal static class Leftovers
         await DeleteKeysAsync(servers.Redis, cancellation);
         await DeleteQueuesAsync(servers.RabbitMq, cancellation);
     }
+
+    private static Task<IConnection> ConnectAsync(Uri address, CancellationToken cancellation) =>
+        new ConnectionFactory { Uri = address, Ssl = BrokerTls.For(address) }.CreateConnectionAsync(cancellation);
 
     private static async Task DeleteKeysAsync(string configuration, CancellationToken cancellation)
     {
@@ -69,7 +75,7 @@ internal static class Leftovers
             .. consumed, .. consumed.Select(queue => $"{queue}_error"),
             .. ServiceDefinition.All.SelectMany(service => _delays.Select(delay => $"{service.Name}_retry_{delay}")),
         ];
-        await using var connection = await new ConnectionFactory { Uri = address }.CreateConnectionAsync(cancellation);
+        await using var connection = await ConnectAsync(address, cancellation);
         await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellation);
         foreach (var queue in queues)
         {

@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Text.Json;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Events;
@@ -22,6 +23,9 @@ internal sealed class AlertConsumer(Uri broker, Func<AlertMessage, CancellationT
     public async Task RunAsync(CancellationToken cancellation)
     {
         var factory = new ConnectionFactory { Uri = broker, ClientProvidedName = "fraud team" };
+
+        // With amqps, the library would otherwise accept a certificate for any host name.
+        factory.Ssl.AcceptablePolicyErrors = SslPolicyErrors.None;
         await using var connection = await factory.CreateConnectionAsync(cancellation);
         await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellation);
         await channel.BasicQosAsync(0, UnderWay, global: false, cancellation);

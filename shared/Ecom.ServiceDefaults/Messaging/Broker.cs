@@ -1,4 +1,6 @@
+using Ecom.ServiceDefaults.Jobs;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Logging;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 
@@ -7,10 +9,12 @@ namespace Ecom.ServiceDefaults.Messaging;
 /// <summary>
 /// Looks at the broker independently of MassTransit: whether queues exist, how deep they are, who consumes them.
 /// </summary>
-public sealed class Broker(IConfiguration configuration, ServiceIdentity identity) : IAsyncDisposable
+public sealed partial class Broker(IConfiguration configuration, ServiceIdentity identity, ILogger<Broker> logger)
+    : IAsyncDisposable
 {
     private readonly SemaphoreSlim _connecting = new(1, 1);
     private readonly SemaphoreSlim _inspecting = new(1, 1);
+    private readonly Outage _tlsFailures = new();
     private IConnection? _connection;
     private IChannel? _inspection;
     private volatile bool _isBlocked;
@@ -138,25 +142,40 @@ public sealed class Broker(IConfiguration configuration, ServiceIdentity identit
             }
 
             await CloseAsync();
+            var address = MessagingExtensions.BrokerAddress(configuration);
             var factory = new ConnectionFactory
             {
-                Uri = MessagingExtensions.BrokerAddress(configuration),
+                Uri = address,
+                Ssl = BrokerTls.For(address),
                 AutomaticRecoveryEnabled = false,
                 // Whoever asks for the service's health waits for this.
                 RequestedConnectionTimeout = TimeSpan.FromSeconds(3),
                 ClientProvidedName = $"{identity.Name} inspection",
             };
             var connection = await factory.CreateConnectionAsync(cancellation);
+            _tlsFailures.TryEnd();
             _isBlocked = false;
             connection.ConnectionBlockedAsync += (_, _) => NoteBlocked(true);
             connection.ConnectionUnblockedAsync += (_, _) => NoteBlocked(false);
             return _connection = connection;
+        }
+        catch (BrokerUnreachableException error) when (BrokerTls.DescribeFailure(error) is { } reason)
+        {
+            if (_tlsFailures.IsNews(error))
+            {
+                LogTlsFailed(reason);
+            }
+
+            throw;
         }
         finally
         {
             _connecting.Release();
         }
     }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot connect to RabbitMQ with TLS: {Reason}")]
+    private partial void LogTlsFailed(string reason);
 }
 
 /// <summary>A queue as the broker sees it.</summary>

@@ -94,7 +94,11 @@ public static class MessagingExtensions
             broker.AddDeserializer(new EnvelopeReader(), isDefault: true);
             var address = BrokerAddress(context.GetRequiredService<IConfiguration>());
             var wait = context.GetRequiredService<BrokerWait>();
-            broker.Host(address, host => host.OnRefreshConnectionFactory = _ => wait.UntilListeningAsync(address));
+            broker.Host(address, host => host.OnRefreshConnectionFactory = factory =>
+            {
+                factory.Ssl = BrokerTls.For(address);
+                return wait.UntilListeningAsync(address);
+            });
             broker.ConfigureEndpoints(context, QueueNames(context.GetRequiredService<ServiceIdentity>()));
         });
     }

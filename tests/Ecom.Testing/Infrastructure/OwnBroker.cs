@@ -33,6 +33,22 @@ public sealed class OwnBroker
     /// <summary>Stops the broker; connections break, and new ones are refused.</summary>
     public Task StopAsync() => _server.StopAsync(default);
 
+    /// <summary>Opens a TLS port until the broker stops, and returns its <c>amqps</c> address.</summary>
+    /// <param name="certificate">The broker's certificate as DER.</param>
+    /// <param name="key">Its private key as PKCS #8.</param>
+    public async Task<Uri> ListenWithTlsAsync(byte[] certificate, byte[] key)
+    {
+        var port = await _instance.Ports.ForAsync("rabbitmq-tls", default);
+        var listen = $$"""
+            application:ensure_all_started(ssl),
+            ok = rabbit_networking:start_ssl_listener({"127.0.0.1", {{port}} }, [
+                {cert, base64:decode("{{Convert.ToBase64String(certificate)}}")},
+                {key, {'PrivateKeyInfo', base64:decode("{{Convert.ToBase64String(key)}}")} }], 1, 1).
+            """;
+        await _server.ControlAsync(["eval", listen], default);
+        return new UriBuilder(Address) { Scheme = "amqps", Port = port }.Uri;
+    }
+
     /// <summary>Sets or ends the memory alarm: while it is on, the broker reads nothing from publishers.</summary>
     public Task AlarmAsync(bool isOn) =>
         _server.ControlAsync(["set_vm_memory_high_watermark", isOn ? "0" : "0.25"], default);

@@ -45,5 +45,6 @@ internal static class BusTap
     }
 
     private static Task<IConnection> ConnectAsync(Uri broker, CancellationToken cancellation) =>
-        new ConnectionFactory { Uri = broker, AutomaticRecoveryEnabled = false }.CreateConnectionAsync(cancellation);
+        new ConnectionFactory { Uri = broker, Ssl = BrokerTls.For(broker), AutomaticRecoveryEnabled = false }
+            .CreateConnectionAsync(cancellation);
 }

@@ -72,7 +72,12 @@ internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
             _connection = null;
         }
 
-        var factory = new ConnectionFactory { Uri = trial.Broker, AutomaticRecoveryEnabled = false };
+        var factory = new ConnectionFactory
+        {
+            Uri = trial.Broker,
+            Ssl = BrokerTls.For(trial.Broker),
+            AutomaticRecoveryEnabled = false,
+        };
         _connection = await factory.CreateConnectionAsync(cancellation);
         _channel = await _connection.CreateChannelAsync(
             new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),

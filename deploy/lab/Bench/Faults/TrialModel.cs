@@ -100,7 +100,7 @@ internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemC
         var body = JsonSerializer.SerializeToUtf8Bytes(
             new { messageId = Guid.NewGuid(), messageType = new[] { $"urn:message:{exchange}" }, message = promoted },
             JsonSerializerOptions.Web);
-        var factory = new ConnectionFactory { Uri = broker };
+        var factory = new ConnectionFactory { Uri = broker, Ssl = BrokerTls.For(broker) };
         await using var connection = await factory.CreateConnectionAsync(cancellation);
         await using var channel = await connection.CreateChannelAsync(
             new CreateChannelOptions(publisherConfirmationsEnabled: true, publisherConfirmationTrackingEnabled: true),

@@ -42,7 +42,12 @@ internal sealed class PaymentBus : IAsyncDisposable
 
     public static async Task<PaymentBus> OpenAsync(Uri broker, CancellationToken cancellation)
     {
-        var factory = new ConnectionFactory { Uri = broker, AutomaticRecoveryEnabled = false };
+        var factory = new ConnectionFactory
+        {
+            Uri = broker,
+            Ssl = BrokerTls.For(broker),
+            AutomaticRecoveryEnabled = false,
+        };
         var (sending, receiving) = (
             await factory.CreateConnectionAsync(cancellation), await factory.CreateConnectionAsync(cancellation));
         var publisher = await sending.CreateChannelAsync(
