@@ -50,7 +50,7 @@ public static class ServiceDefaults
 
     /// <summary>
     /// Maps health, metrics, OpenAPI document and reference page, with AddMessaging also <c>/v1/errors</c>, and puts
-    /// problems, keys and rate limits before the endpoints.
+    /// problems, keys, rate limits and body limits before the endpoints.
     /// </summary>
     /// <remarks>
     /// Every endpoint needs a key unless it says otherwise; scopes are stated by <c>RequireScope</c>. A GET refuses
@@ -62,6 +62,7 @@ public static class ServiceDefaults
     public static WebApplication MapServiceDefaults(
         this WebApplication app, Action<IApplicationBuilder>? useBeforeKeys = null)
     {
+        app.UseRoutingWithIds();
         app.UseExceptionHandler();
         app.UseStatusCodePages();
         app.UseCors();
@@ -71,6 +72,7 @@ public static class ServiceDefaults
         app.Use(next => context => limit.PassAsync(context, next));
         app.UseAuthorization();
         app.UseMiddleware<QueryParameters>();
+        app.Use(BodyLimits.EnforceAsync);
 
         app.MapHealth();
         app.MapPrometheusScrapingEndpoint("/metrics").AllowAnonymous();

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using Ecom.Console.Jobs;
 using Ecom.Console.Otlp;
 using Ecom.Console.Otlp.Wire;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Google.Protobuf;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -17,14 +18,17 @@ internal static class OtlpEndpoints
     public static void MapOtlp(this IEndpointRouteBuilder app)
     {
         app.MapPost("/v1/traces", ReceiveTraces)
+            .WithOwnBodyLimit()
             .RequireScope(Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveTraces))
             .WithSummary("Takes spans (OTLP/HTTP, protobuf). The answer counts spans that could not be kept.");
         app.MapPost("/v1/logs", ReceiveLogs)
+            .WithOwnBodyLimit()
             .RequireScope(Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveLogs))
             .WithSummary("Takes log records (OTLP/HTTP, protobuf). Kept: severity warning and above, inside a trace.");
         app.MapPost("/v1/metrics", ReceiveMetrics)
+            .WithOwnBodyLimit()
             .RequireScope(Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveMetrics))
             .WithSummary("Accepts metrics and drops them: Prometheus reads them from each service's /metrics.");

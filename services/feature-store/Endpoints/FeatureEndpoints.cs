@@ -1,6 +1,7 @@
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.ServiceDefaults.Cleaning;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Online;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -20,6 +21,7 @@ internal static class FeatureEndpoints
             .WithSummary("Current features of one entity; all, or those in names=a,b.")
             .RequireScope(Scopes.Read, Scopes.Fraud, Scopes.Ops);
         app.MapPost("/v1/features/read", ReadFeatures)
+            .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(ReadFeatures))
             .WithSummary("Current features of up to 500 entities, in their order.")
             .RequireScope(Scopes.Read, Scopes.Fraud, Scopes.Ops);

@@ -15,6 +15,7 @@ internal static class TrainingSetEndpoints
 {
     public static void MapTrainingSets(this IEndpointRouteBuilder app) =>
         app.MapPost("/v1/training-sets", CreateTrainingSet)
+            .WithBodyLimit(BodyLimits.Bulk)
             .WithName(nameof(CreateTrainingSet))
             .WithSummary("Features at past instants, oldest first, one JSON object per line.")
             .Produces<TrainingRow>(contentType: "application/x-ndjson")

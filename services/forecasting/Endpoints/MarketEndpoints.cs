@@ -3,6 +3,7 @@ using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.PlanFiles;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Tables;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -21,6 +22,7 @@ internal static class MarketEndpoints
     public static void MapMarket(this IEndpointRouteBuilder app)
     {
         app.MapPost("/v1/market-prices", PostMarketPrices)
+            .WithBodyLimit(2 * BodyLimits.MiB)
             .WithName(nameof(PostMarketPrices))
             .WithSummary($"Takes competitors' prices, up to {MostPrices}; the last of a day counts. "
                 + "Also as CSV: productId, competitor, day, price as people write it (12.99), and optionally currency "
@@ -28,6 +30,7 @@ internal static class MarketEndpoints
             .Accepts<MarketPriceRequest[]>("application/json")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/market-prices", PostMarketPriceFile)
+            .WithBodyLimit(BodyLimits.Bulk)
             .Accepts<string>("text/csv", "text/tab-separated-values")
             .ExcludeFromDescription()
             .RequireScope(Scopes.Ops);

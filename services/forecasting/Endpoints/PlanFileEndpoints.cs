@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Ecom.Forecasting.PlanFiles;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
@@ -27,6 +28,7 @@ internal static class PlanFileEndpoints
             + $"{string.Join(", ", SupplierFile.Others)}. Terms without a column stay as they are.");
 
         void Map(string what, Delegate handler, string name, string summary) => app.MapPut($"/v1/{what}", handler)
+            .WithBodyLimit(BodyLimits.Bulk)
             .WithName(name)
             .WithSummary(summary + " Correct lines are taken, wrong ones listed.")
             .Accepts<string>("text/csv", "text/tab-separated-values")

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -18,6 +19,7 @@ internal static class PromotionEndpoints
             .WithSummary("Promotions by their first day; from leaves out those that ended before.")
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/promotions/{promotionId}", PutPromotion)
+            .WithBodyLimit(8 * BodyLimits.MiB)
             .WithName(nameof(PutPromotion))
             .WithSummary("Adds or replaces a promotion, past or planned. It covers products, "
                 + "a category, or without both the whole shop. Forecasts follow with the next run, which it asks for.")

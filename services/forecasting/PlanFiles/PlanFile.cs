@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.Http;
 using Microsoft.Net.Http.Headers;
 
 namespace Ecom.Forecasting.PlanFiles;
@@ -61,7 +62,7 @@ internal sealed class PlanFile
 
     /// <summary>Lists a line as wrong.</summary>
     public void Refuse(PlanLine line, string field, string reason) =>
-        _wrong.Add(new WrongLine(line.Number, field, reason));
+        _wrong.Add(new WrongLine(line.Number, field, ErrorText.Shorten(reason)));
 
     /// <summary>What came of the file.</summary>
     public FileAnswer Answer() => new(

@@ -1,12 +1,13 @@
 using System.Text.Json;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Cleaning;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Privacy;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.Extensions.Options;
-using RequestSizeLimitAttribute = Microsoft.AspNetCore.Mvc.RequestSizeLimitAttribute;
 
 namespace Ecom.Fraud.Endpoints;
 
@@ -20,7 +21,7 @@ internal static class DecisionEndpoints
         app.MapPost("/v1/assess", Assess)
             .WithName(nameof(Assess))
             .WithSummary("Decides on a payment, once: repeated requests get the same decision.")
-            .WithMetadata(new RequestSizeLimitAttribute(LargestBody))
+            .WithBodyLimit(LargestBody)
             .Accepts<AssessRequest>("application/json")
             .RequireScope(Scopes.Assess, Scopes.Fraud);
         app.MapGet("/v1/decisions/{paymentId}", GetDecision)
@@ -114,7 +115,7 @@ internal static class DecisionEndpoints
 
     private static async Task<Results<Ok<DecisionResponse>, ProblemHttpResult>> GetDecision(
         string paymentId, DecisionStore decisions, CancellationToken cancellation) =>
-        await decisions.FindAsync(paymentId, cancellation) is { } decision
+        await decisions.FindAsync(CleanText.ForLookup(paymentId), cancellation) is { } decision
             ? TypedResults.Ok(DecisionResponse.Of(decision))
             : TypedResults.Problem(
                 title: "No decision",

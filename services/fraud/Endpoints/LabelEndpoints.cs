@@ -2,7 +2,6 @@ using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Fraud.Endpoints;
 
@@ -16,7 +15,7 @@ internal static class LabelEndpoints
         app.MapPost("/v1/labels", PostLabel)
             .WithName(nameof(PostLabel))
             .WithSummary("Adds a label to a payment, which may arrive later; the same id counts once.")
-            .WithMetadata(new RequestSizeLimitAttribute(LargestBody))
+            .WithBodyLimit(LargestBody)
             .RequireScope(Scopes.Fraud);
         app.MapGet("/v1/labels", GetLabels)
             .WithName(nameof(GetLabels))

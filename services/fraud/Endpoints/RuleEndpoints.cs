@@ -25,13 +25,16 @@ internal static class RuleEndpoints
             .WithName(nameof(GetRules))
             .WithSummary("The rules in force, and the features that rules can use.");
         group.MapPost("", PostRule)
+            .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PostRule))
             .WithSummary("Drafts the next version of a rule, or a new rule.")
             .WithDescription("The condition is when, as text, or expression, in the JSON form.");
         group.MapPost("/validate", ValidateRule)
+            .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(ValidateRule))
             .WithSummary("Checks a condition: errors with their places, or both forms and the cost.");
         group.MapPost("/explain", ExplainRule)
+            .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(ExplainRule))
             .WithSummary("Which conditions hold for a decided payment, or for given values.")
             .WithDescription("Name a paymentId, or give features and texts.");

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Serialization;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Storage;
+using Ecom.ServiceDefaults.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
@@ -60,13 +61,14 @@ internal sealed record EventAnswer(
         verdict.Status.ToString().ToLowerInvariant(),
         verdict.EventId,
         verdict.Rejection?.Reason,
-        verdict.Rejection?.Path,
-        verdict.Rejection?.Detail,
+        ErrorText.Shorten(verdict.Rejection?.Path),
+        ErrorText.Shorten(verdict.Rejection?.Detail),
         verdict.Status == VerdictStatus.Duplicate
             ? []
             : [.. read.RejectedLines.Select(line => new LineAnswer(line.Path, line.Reason))],
         verdict.Status == VerdictStatus.Accepted && read.LeftOut.Count > 0
-            ? [.. read.LeftOut.Select(value => new IgnoredField(value.Path, value.Reason, value.Detail))]
+            ? [.. read.LeftOut.Select(value =>
+                new IgnoredField(ErrorText.Shorten(value.Path), value.Reason, ErrorText.Shorten(value.Detail)))]
             : null);
 }
 

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -21,6 +22,7 @@ internal static class RejectionEndpoints
         group.MapGet("/summary", SummariseRejected).WithName(nameof(SummariseRejected))
             .WithSummary("Rejected events and lines by reason.");
         group.MapPost("/{id:guid}/replay", ReplayRejected).WithName(nameof(ReplayRejected))
+            .WithOwnBodyLimit()
             .Accepts<JsonElement>(isOptional: true, "application/json")
             .WithSummary("Reads a rejected event again, as it was or as corrected in the body.");
     }

@@ -5,6 +5,7 @@ using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Ingestion.Storage;
 using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -25,6 +26,7 @@ internal static class ShopEndpoints
             .RequireScope(Scopes.Ingest, Scopes.Read, Scopes.Ops)
             .WithSummary("Name, country, time zone, base currency, languages and rates of the shop.");
         app.MapPut("/v1/shop", PutShop).WithName(nameof(PutShop)).WithTags("Shop")
+            .WithBodyLimit(8 * BodyLimits.MiB)
             .RequireScope(Scopes.Admin)
             .WithSummary("Sets all of these. The base currency cannot change once there are amounts in it.");
     }
@@ -62,6 +64,12 @@ internal static class ShopEndpoints
         {
             return Conflict($"{count:N0} events and products already have amounts in {shop.BaseCurrency}, which cannot "
                 + "be converted. Only an empty shop can change its base currency.");
+        }
+
+        // Other services may reach the file through links of their own, so the target is replaced, not the link.
+        if (new FileInfo(path) is { LinkTarget: not null } link)
+        {
+            path = link.ResolveLinkTarget(returnFinalTarget: true)!.FullName;
         }
 
         await using (var file = File.Create(path + ".new"))

@@ -1,6 +1,7 @@
 using Ecom.Profiling.Rules;
 using Ecom.Profiling.Segments;
 using Ecom.Profiling.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -58,13 +59,13 @@ internal static class RuleEndpoints
     private static Results<Ok<IEnumerable<RuleAnswer>>, ValidationProblem> CompleteBasket(
         CurrentRules current, string products = "", int count = 10)
     {
-        var basket = products.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        var served = current.Served;
+        var basket = IdList.Split(products, served.Knows).ToArray();
         if (basket.Length is < 1 or > LongestPage || count is < 1 or > LongestPage)
         {
             return Invalid($"products: 1 to {LongestPage} ids, comma separated; count 1 to {LongestPage}.");
         }
 
-        var served = current.Served;
         return TypedResults.Ok(served.Complete(basket, count).Select(rule => RuleAnswer.Of(rule, served)));
     }
 

@@ -62,6 +62,9 @@ internal sealed class ServedRules
     /// <summary>0 before a first run.</summary>
     public long RunId { get; }
 
+    /// <summary>Whether a rule or the catalogue names the product.</summary>
+    public bool Knows(string productId) => _indexes.ContainsKey(productId) || _products.ContainsKey(productId);
+
     /// <summary>Those of each source by confidence, then lift, but for pairs, which go by product.</summary>
     /// <param name="between">One of <see cref="RuleItems"/>.</param>
     /// <param name="segment">The segment whose baskets were counted; null for all.</param>

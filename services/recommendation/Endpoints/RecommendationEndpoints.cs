@@ -71,7 +71,8 @@ internal static class RecommendationEndpoints
         RecommendationQuery query,
         IReadOnlyList<string> known)
     {
-        if (query.Check(settings.Now, options.Value.LongestAnswer, out var errors) is not { } request)
+        if (query.Check(settings.Now, options.Value.LongestAnswer, out var errors, recommendations.Knows)
+            is not { } request)
         {
             return TypedResults.ValidationProblem(errors!);
         }
@@ -97,7 +98,8 @@ internal static class RecommendationEndpoints
         [AsParameters] RecommendationQuery query)
     {
         var asked = query with { ProductId = null };
-        if (asked.Check(settings.Now, options.Value.LongestAnswer, out var errors) is not { } request)
+        if (asked.Check(settings.Now, options.Value.LongestAnswer, out var errors, recommendations.Knows)
+            is not { } request)
         {
             return TypedResults.ValidationProblem(errors!);
         }

@@ -4,6 +4,7 @@ using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Settings;
 using Ecom.ServiceDefaults.Cleaning;
+using Ecom.ServiceDefaults.Http;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Recommendation.Endpoints;
@@ -97,8 +98,12 @@ internal readonly struct RecommendationQuery
     /// <param name="settings">The placements.</param>
     /// <param name="longestAnswer">Most products of an answer.</param>
     /// <param name="errors">What is wrong, by parameter; null if nothing is.</param>
+    /// <param name="isProduct">Tells an id with a comma from a list of ids.</param>
     public RecommendationRequest? Check(
-        SettingsSnapshot settings, int longestAnswer, out Dictionary<string, string[]>? errors)
+        SettingsSnapshot settings,
+        int longestAnswer,
+        out Dictionary<string, string[]>? errors,
+        Func<string, bool>? isProduct = null)
     {
         errors = null;
         var found = settings.Find(Placement ?? "home");
@@ -107,7 +112,7 @@ internal readonly struct RecommendationQuery
             ? null
             : settings.ArmOf(found, CustomerId, AnonymousId, out unit);
         var count = Count ?? (arm?.Placement ?? found)?.Count ?? 1;
-        var cart = Anchors();
+        var cart = Anchors(isProduct);
         if (found is null)
         {
             Wrong(ref errors, "placement", $"Unknown. One of: {settings.PlacementNames()}.");
@@ -185,7 +190,7 @@ internal readonly struct RecommendationQuery
         };
     }
 
-    private IReadOnlyList<string> Anchors()
+    private IReadOnlyList<string> Anchors(Func<string, bool>? isProduct)
     {
         if (Cart is not { Length: > 0 } cart)
         {
@@ -193,7 +198,7 @@ internal readonly struct RecommendationQuery
         }
 
         return [.. cart
-            .SelectMany(part => part.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+            .SelectMany(part => IdList.Split(part, isProduct))
             .Prepend(ProductId ?? string.Empty)
             .Where(id => id.Length > 0)
             .Distinct(StringComparer.Ordinal)];

@@ -23,9 +23,11 @@ internal static class RuleEndpoints
             .WithName("GetRules")
             .WithSummary("Rules, newest first, with their state.");
         group.MapPost("", PostRule)
+            .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PostRule))
             .WithSummary("Drafts a rule.");
         group.MapPut("/{number:long}", PutRule)
+            .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PutRule))
             .WithSummary("Changes a draft.");
         group.MapPost("/{number:long}/simulate", SimulateRule)

@@ -5,7 +5,9 @@ using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Npgsql;
 using StackExchange.Redis;
 
@@ -13,6 +15,8 @@ namespace Ecom.ServiceDefaults.Http;
 
 internal static class Problems
 {
+    private const int MaxErrors = 50;
+
     public static void AddProblems(this WebApplicationBuilder builder)
     {
         builder.Services.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = true);
@@ -33,7 +37,40 @@ internal static class Problems
             {
                 context.ProblemDetails.Detail ??= "The key is known but lacks the scope that this path needs.";
             }
+
+            Shorten(context.ProblemDetails);
         });
+        builder.Services.AddSingleton<IProblemDetailsWriter, FallbackWriter>();
+    }
+
+    private static void Shorten(ProblemDetails problem)
+    {
+        problem.Title = ErrorText.Shorten(problem.Title);
+        problem.Detail = ErrorText.Shorten(problem.Detail);
+        problem.Instance = ErrorText.Shorten(problem.Instance);
+        if (problem is HttpValidationProblemDetails validation)
+        {
+            validation.Errors = validation.Errors
+                .SelectMany(error => error.Value, (error, message) => (error.Key, Message: message))
+                .Take(MaxErrors)
+                .GroupBy(error => ErrorText.Shorten(error.Key), error => ErrorText.Shorten(error.Message))
+                .ToDictionary(errors => errors.Key, errors => errors.ToArray());
+        }
+    }
+
+    /// <summary>Gives a client that did not ask for JSON the same problem details as all others.</summary>
+    private sealed class FallbackWriter(IOptions<ProblemDetailsOptions> options) : IProblemDetailsWriter
+    {
+        public bool CanWrite(ProblemDetailsContext context) => true;
+
+        public async ValueTask WriteAsync(ProblemDetailsContext context)
+        {
+            var (problem, response) = (context.ProblemDetails, context.HttpContext.Response);
+            problem.Status ??= response.StatusCode;
+            problem.Title ??= ReasonPhrases.GetReasonPhrase(response.StatusCode);
+            options.Value.CustomizeProblemDetails?.Invoke(context);
+            await response.WriteAsJsonAsync<object>(problem, options: null, "application/problem+json");
+        }
     }
 
     /// <summary>Says 503 with Retry-After when PostgreSQL or Redis does not serve, in place of a bare 500.</summary>

@@ -14,6 +14,7 @@ using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Ecom.Training;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -130,7 +131,10 @@ public sealed partial class QueryParameterTests
         return problem.GetProperty("errors").GetProperty(parameter)[0].GetString();
     }
 
-    private static Task<ServiceHost> StartAsync(string service)
+    /// <summary>Starts a service without its servers and background work.</summary>
+    /// <param name="service">Its name.</param>
+    /// <param name="handler">Responds in place of the endpoints, after all middleware.</param>
+    internal static Task<ServiceHost> StartAsync(string service, RequestDelegate? handler = null)
     {
         var absent = new Uri(AbsentService.Address);
         return ServiceHost.StartAsync(
@@ -140,7 +144,11 @@ public sealed partial class QueryParameterTests
                 builder.Services.RemoveAll<IHostedService>();
                 builder.Services.AddHostedService(provider => provider.GetRequiredService<ApiKeys>());
             },
-            _services[service].Map,
+            app =>
+            {
+                _services[service].Map(app);
+                app.Use(next => handler ?? next);
+            },
             new Dictionary<string, string?>
             {
                 ["ConnectionStrings:Postgres"] = $"Host={absent.Host};Port={absent.Port}",
