@@ -107,7 +107,7 @@ public sealed partial class DependencyTests
 
     // The defaults and each Composition register the clients; command line and lab look at servers directly.
     private static bool IsExempt(TypeUses type) =>
-        type.Project is "Ecom.ServiceDefaults" or "Ecom.Cli" or "Ecom.Lab"
+        type.Project is "Ecom.ServiceDefaults" or "Ecom.Cli" or "ecom-cli" or "Ecom.Lab"
         || Composition().IsMatch(type.Type);
 
     private static IEnumerable<string> Seen(IEnumerable<TypeUses> types, string[] packages, string advice) =>
