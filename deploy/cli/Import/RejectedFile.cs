@@ -11,7 +11,8 @@ internal static class RejectedFile
     private const string LineColumn = "rejected line";
     private const string ReasonColumn = "rejected because";
 
-    private static readonly char[] _quoted = [',', '"', '\r', '\n'];
+    // Spreadsheets also split at semicolons or tabs, depending on their locale.
+    private static readonly char[] _quoted = [',', ';', '\t', '"', '\r', '\n'];
 
     /// <summary>Writes a file for each table with rejected rows, and deletes what earlier imports left.</summary>
     /// <param name="history">What was read and sent.</param>

@@ -14,7 +14,8 @@ public static class CsvFile
     /// <summary>Value of <c>format</c> for a file.</summary>
     public const string Csv = "csv";
 
-    private static readonly char[] _quoted = [',', '"', '\r', '\n'];
+    // Spreadsheets also split at semicolons or tabs, depending on their locale.
+    private static readonly char[] _quoted = [',', ';', '\t', '"', '\r', '\n'];
 
     /// <param name="name">Name of the file, without an ending.</param>
     /// <param name="rows">One line each.</param>
