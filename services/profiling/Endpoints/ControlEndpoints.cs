@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Evaluation;
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -10,6 +11,9 @@ internal static class ControlEndpoints
     // Below that, one large order moves the mean more than any campaign.
     private const int FewestCustomers = 30;
     private const double Width = 1.96;
+
+    // The normal approximation needs this many buyers to be expected in the smaller group.
+    private const double MinExpectedBuyers = 5;
 
     public static void MapControlGroups(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/audiences/{id:guid}/comparison", GetComparison).WithName(nameof(GetComparison))
@@ -28,19 +32,41 @@ internal static class ControlEndpoints
         }
 
         var found = await groups.ReadAsync(id, cancellation);
-        var members = found.FirstOrDefault(one => !one.IsControl);
-        var control = found.FirstOrDefault(one => one.IsControl);
-        var isEnough = Math.Min(members?.Customers ?? 0, control?.Customers ?? 0) >= FewestCustomers;
-        return TypedResults.Ok(new GroupComparison
+        return TypedResults.Ok(
+            Compare(found.FirstOrDefault(one => !one.IsControl), found.FirstOrDefault(one => one.IsControl)));
+    }
+
+    /// <summary>Compares the groups if they have enough customers and buyers. An empty group is null.</summary>
+    internal static GroupComparison Compare(GroupResult? members, GroupResult? control)
+    {
+        var note = FindShortage(members, control);
+        return new GroupComparison
         {
             Members = GroupAnswer.Of(members),
             Control = GroupAnswer.Of(control),
-            Orders = isEnough
+            Orders = note is null
                 ? Difference.Of(members!, control!, one => one.Orders, one => one.VarianceOfOrders, digits: 4) : null,
-            Spent = isEnough
+            Spent = note is null
                 ? Difference.Of(members!, control!, one => one.Spent, one => one.VarianceOfSpent, digits: 0) : null,
-            Note = isEnough ? null : $"Too few to compare: each group needs {FewestCustomers} customers.",
-        });
+            Note = note,
+        };
+    }
+
+    private static string? FindShortage(GroupResult? members, GroupResult? control)
+    {
+        if (members is not { Customers: >= FewestCustomers } || control is not { Customers: >= FewestCustomers })
+        {
+            return $"Too few to compare: each group needs {FewestCustomers} customers.";
+        }
+
+        // Only the total counts: a minimum for the control group's own buyers would hide the strongest campaigns.
+        var buyers = members.Buyers + control.Buyers;
+        var needed = (long)Math.Ceiling(
+            MinExpectedBuyers * (members.Customers + control.Customers)
+            / Math.Min(members.Customers, control.Customers));
+        return buyers < needed
+            ? $"Too few buyers to compare: both groups together have {buyers} and need {needed}."
+            : null;
     }
 
     /// <summary>Both groups, and what members did more than the control group.</summary>
@@ -50,10 +76,10 @@ internal static class ControlEndpoints
 
         public required GroupAnswer Control { get; init; }
 
-        /// <summary>Orders a customer; null for too few customers.</summary>
+        /// <summary>Orders a customer; null for too few customers or buyers.</summary>
         public required Difference? Orders { get; init; }
 
-        /// <summary>Money a customer, minor units of the base currency; null for too few customers.</summary>
+        /// <summary>Money a customer, minor units of the base currency; null if orders is.</summary>
         public required Difference? Spent { get; init; }
 
         /// <summary>Why nothing is compared; null if it is.</summary>
@@ -64,11 +90,12 @@ internal static class ControlEndpoints
     /// <param name="Customers">How many came in, whether they are still in or not.</param>
     /// <param name="OrdersEach">Orders of one in the mean.</param>
     /// <param name="SpentEach">Mean spend, after refunds.</param>
-    internal sealed record GroupAnswer(int Customers, double OrdersEach, double SpentEach)
+    /// <param name="Buyers">Customers with at least one order.</param>
+    internal sealed record GroupAnswer(int Customers, double OrdersEach, double SpentEach, int Buyers)
     {
         public static GroupAnswer Of(GroupResult? group) => group is null
-            ? new GroupAnswer(0, 0, 0)
-            : new GroupAnswer(group.Customers, Math.Round(group.Orders, 4), Math.Round(group.Spent));
+            ? new GroupAnswer(0, 0, 0, 0)
+            : new GroupAnswer(group.Customers, Math.Round(group.Orders, 4), Math.Round(group.Spent), group.Buyers);
     }
 
     /// <summary>What members have above the control group.</summary>
@@ -86,8 +113,9 @@ internal static class ControlEndpoints
             int digits)
         {
             var value = mean(members) - mean(control);
-            var reach = Width * Math.Sqrt(
-                (variance(members) / members.Customers) + (variance(control) / control.Customers));
+            var reach = Width * Math.Sqrt(ArmSample.VarianceOfDifference(
+                new ArmSample(members.Customers, mean(members), variance(members)),
+                new ArmSample(control.Customers, mean(control), variance(control))));
             return new Difference(
                 Math.Round(value, digits), Math.Round(value - reach, digits), Math.Round(value + reach, digits),
                 Math.Abs(value) > reach);

@@ -27,6 +27,7 @@ internal sealed class ControlGroups(NpgsqlDataSource database)
                 group by e.is_control, e.customer_id
             )
             select is_control, count(*)::int as customers, avg(orders) as orders, avg(spent) as spent,
+                   (count(*) filter (where orders > 0))::int as buyers,
                    coalesce(var_samp(orders), 0) as variance_of_orders,
                    coalesce(var_samp(spent), 0) as variance_of_spent
             from own group by is_control
@@ -42,6 +43,8 @@ internal sealed record GroupResult
     public required bool IsControl { get; init; }
 
     public required int Customers { get; init; }
+
+    public required int Buyers { get; init; }
 
     public required double Orders { get; init; }
 

@@ -16,6 +16,19 @@ public readonly record struct ArmSample(long Count, double Mean, double Variance
         var variance = count < 2 ? 0 : Math.Max(0, (sumOfSquares - (sum * mean)) / (count - 1));
         return new ArmSample(count, mean, variance);
     }
+
+    /// <summary>The variance of the difference of two means: the larger of Welch's and the pooled estimate.</summary>
+    /// <remarks>
+    /// With rare or skewed values, Welch's estimate is too low when the smaller arm happens to have no large value, and
+    /// the pooled one when it happens to have one. For arms of equal size they are the same.
+    /// </remarks>
+    public static double VarianceOfDifference(ArmSample first, ArmSample second)
+    {
+        var pooled = ((first.Count * first.Variance) + (second.Count * second.Variance)) / (first.Count + second.Count);
+        return Math.Max(
+            (first.Variance / first.Count) + (second.Variance / second.Count),
+            (pooled / first.Count) + (pooled / second.Count));
+    }
 }
 
 /// <summary>A difference of two means with an interval that may be looked at at any time.</summary>
@@ -78,8 +91,7 @@ public static class SequentialTest
         }
 
         var information = 1 / ((1.0 / control.Count) + (1.0 / treatment.Count));
-        var variance = information
-            * ((control.Variance / control.Count) + (treatment.Variance / treatment.Count));
+        var variance = information * ArmSample.VarianceOfDifference(control, treatment);
         var radius = Math.Sqrt(variance) * UnitRadius(information, rho, alpha);
         return new SequentialDifference(
             difference, difference - radius, difference + radius, PValue(difference, variance, information, rho));

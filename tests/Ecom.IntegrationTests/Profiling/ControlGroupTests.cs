@@ -39,6 +39,10 @@ public sealed class ControlGroupTests(Backends backends) : ProfilingFixture(back
         var file = await client.GetStringAsync($"/v1/audiences/{id}/export");
         Assert.Equal(members.Length + 1, file.Split("\r\n", StringSplitOptions.RemoveEmptyEntries).Length);
 
+        var early = await client.GetFromJsonAsync<JsonElement>($"/v1/audiences/{id}/comparison");
+        Assert.StartsWith("Too few buyers", early.GetProperty("note").GetString(), StringComparison.Ordinal);
+        Assert.Equal(JsonValueKind.Null, early.GetProperty("spent").ValueKind);
+
         // The letter moves half of those who got it to order, and so out of the audience; one of the others comes too.
         var buyers = members.Where((_, at) => at % 2 == 0).ToArray();
         var alone = Enumerable.Range(0, Customers).Select(i => $"c{i}").Except(members).First();

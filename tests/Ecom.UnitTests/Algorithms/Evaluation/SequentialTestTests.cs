@@ -51,6 +51,37 @@ public sealed class SequentialTestTests
         Assert.InRange(found, 0, Runs * Alpha);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(9)]
+    [InlineData(19)]
+    public void Rare_skewed_revenue_keeps_the_error_rate_whatever_the_weights(int weight)
+    {
+        const int Runs = 400;
+        var random = new Random(7);
+
+        Assert.InRange(Enumerable.Range(0, Runs).Count(_ => IsEverDecided()), 0, Runs * Alpha);
+
+        bool IsEverDecided()
+        {
+            var arms = new (long Count, double Sum, double Squares)[2];
+            for (var visitor = 0; visitor < 10_000; visitor++)
+            {
+                var revenue = random.NextDouble() < 0.01 ? Math.Exp(4 * random.NextDouble()) : 0;
+                ref var arm = ref arms[Math.Min(1, visitor % (weight + 1))];
+                arm = (arm.Count + 1, arm.Sum + revenue, arm.Squares + (revenue * revenue));
+                if (visitor % 100 == 0 && SequentialTest.OfDifference(Sample(0), Sample(1), Alpha, 5_000).IsDecided)
+                {
+                    return true;
+                }
+            }
+
+            return false;
+
+            ArmSample Sample(int index) => ArmSample.Of(arms[index].Count, arms[index].Sum, arms[index].Squares);
+        }
+    }
+
     [Fact]
     public void The_ordinary_test_would_be_fooled_by_the_same_peeking()
     {
