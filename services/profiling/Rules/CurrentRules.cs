@@ -9,15 +9,30 @@ internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger
     : Follower("the rules", TimeSpan.FromSeconds(1), logger)
 {
     private volatile ServedRules _served = ServedRules.None;
+    private bool _hasCatalogue;
+
+    // Products of the mined rules that the catalogue lacks. Their rules are served once it has them.
+    private string[] _unlisted = [];
 
     public ServedRules Served => _served;
 
     protected override async Task FollowAsync(CancellationToken cancellation)
     {
-        if (await store.ReadNewestAsync(_served.RunId, cancellation) is { } newest)
+        var hasCatalogue = _hasCatalogue || await store.HasCatalogueAsync(cancellation);
+        var isStale = hasCatalogue != _hasCatalogue
+            || (_unlisted.Length > 0 && (await store.ReadProductsAsync(_unlisted, cancellation)).Count > 0);
+        if (await store.ReadNewestAsync(isStale ? 0 : _served.RunId, cancellation) is { } newest)
         {
-            _served = new ServedRules(newest.RunId, newest.Rules, newest.Products);
+            _unlisted = [.. newest.Rules.SelectMany(FindUnlisted).Distinct()];
+            _served = new ServedRules(
+                newest.RunId, newest.Rules.Where(rule => !FindUnlisted(rule).Any()), newest.Products);
+
+            IEnumerable<string> FindUnlisted(MinedRule rule) => hasCatalogue && rule.Between == RuleItems.Products
+                ? rule.Antecedent.Append(rule.Consequent).Where(id => !newest.Products.ContainsKey(id))
+                : [];
         }
+
+        _hasCatalogue = hasCatalogue;
     }
 }
 

@@ -42,6 +42,10 @@ internal sealed class RuleStore(NpgsqlDataSource database)
         return await database.QueryAsync<PlacedOrder>(Sql, new { days }, cancellation);
     }
 
+    /// <summary>Whether the shop has sent any product.</summary>
+    public Task<bool> HasCatalogueAsync(CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<bool>("select exists (select from products)", null, cancellation);
+
     /// <summary>What is known of products, by id.</summary>
     public async Task<IReadOnlyDictionary<string, RuleProduct>> ReadProductsAsync(
         IEnumerable<string> ids, CancellationToken cancellation)

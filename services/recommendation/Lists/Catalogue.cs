@@ -33,7 +33,7 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
     public Product? Find(ulong hash) => _byHash.GetValueOrDefault(hash);
 
     /// <summary>Whether a product may be shown.</summary>
-    public bool CanBeSold(string productId) => Find(productId)?.Facts.CanBeSold ?? true;
+    public bool CanBeSold(string productId) => Find(productId)?.Facts.CanBeSold ?? (_shelf.Length == 0);
 
     /// <summary>The product with an id, known from now on.</summary>
     public Product Intern(string productId)
@@ -48,6 +48,11 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
             if (!_products.TryGetValue(productId, out known))
             {
                 known = new Product(productId, _count);
+                if (_shelf.Length > 0)
+                {
+                    known.Facts = ProductFacts.Unlisted(productId);
+                }
+
                 Volatile.Write(ref _count, _count + 1);
                 _products[productId] = known;
                 _byHash[known.Hash] = known;
@@ -77,9 +82,26 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
 
         if (isNew)
         {
-            _shelf = [.. _versions.Keys.Order(StringComparer.Ordinal).Select(Intern)];
+            SetShelf([.. _versions.Keys.Order(StringComparer.Ordinal).Select(Intern)]);
         }
 
         _since = now - _overlap;
+    }
+
+    // From the catalogue's first product on, products that only events or models know are no longer shown.
+    private void SetShelf(Product[] shelf)
+    {
+        lock (_adding)
+        {
+            if (_shelf.Length == 0)
+            {
+                foreach (var product in _products.Values.Where(product => product.Facts.Master is null))
+                {
+                    product.Facts = ProductFacts.Unlisted(product.Id);
+                }
+            }
+
+            _shelf = shelf;
+        }
     }
 }

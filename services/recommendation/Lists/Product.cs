@@ -54,10 +54,11 @@ internal sealed class ProductFacts
     private readonly long _from;
     private readonly long _until;
 
-    private ProductFacts(string id, CatalogueProduct? master)
+    private ProductFacts(string id, CatalogueProduct? master, bool isUnlisted = false)
     {
         Master = master;
-        CanBeSold = master?.CanBeSold ?? true;
+        IsUnlisted = isUnlisted;
+        CanBeSold = master?.CanBeSold ?? !isUnlisted;
         _from = master?.AvailableFrom?.UtcTicks ?? long.MinValue;
         _until = master?.AvailableUntil?.UtcTicks ?? long.MaxValue;
         Brand = CodeOf(master?.Brand);
@@ -71,9 +72,10 @@ internal sealed class ProductFacts
     /// <summary>From the catalogue; null if the shop never sent the product.</summary>
     public CatalogueProduct? Master { get; }
 
-    /// <summary>
-    /// Whether it may be shown. A product that the catalogue does not know may: its stock is unknown, not zero.
-    /// </summary>
+    /// <summary>Whether the shop has a catalogue and this product is not in it.</summary>
+    public bool IsUnlisted { get; }
+
+    /// <summary>Whether it may be shown. In a shop without a catalogue, every product may.</summary>
     public bool CanBeSold { get; }
 
     /// <summary>Whether it may be shown at an instant: not before or after the days on which it is sold.</summary>
@@ -97,6 +99,8 @@ internal sealed class ProductFacts
     public byte[] SpokenName { get; }
 
     public static ProductFacts Unknown(string id) => new(id, null);
+
+    public static ProductFacts Unlisted(string id) => new(id, null, isUnlisted: true);
 
     public static ProductFacts Of(CatalogueProduct master) => new(master.ProductId, master);
 

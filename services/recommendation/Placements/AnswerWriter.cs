@@ -102,7 +102,7 @@ internal static class AnswerWriter
             json.WriteString("segment"u8, segment);
         }
 
-        if (candidate.Of > 0)
+        if (because is not null && candidate.Of > 0)
         {
             json.WriteNumber("together"u8, candidate.Together);
             json.WriteNumber("of"u8, candidate.Of);

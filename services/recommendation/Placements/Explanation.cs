@@ -84,6 +84,7 @@ internal sealed record HoldingList
         string? segment = null)
     {
         var reason = ReasonText.Of(new Candidate { Product = product, Source = source, Because = because }, state);
+        counts = reason.Because is null ? default : counts;
         var counted = counts.Of > 0 ? $"{counts.Together} of {counts.Of} baskets with " : string.Empty;
         return new HoldingList
         {

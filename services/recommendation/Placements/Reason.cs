@@ -42,9 +42,12 @@ internal readonly ref struct ReasonText
     /// <summary>Another product that the reason speaks of; null if none.</summary>
     public Product? Because { get; }
 
+    private static ReasonText ForYou => new("for_you"u8, "Chosen for you"u8);
+
     public static ReasonText Of(in Candidate candidate, VisitorState state) => candidate.Source switch
     {
         ListSource.Personal or ListSource.Session => OfVisitor(candidate.Product, candidate.Because, state),
+        _ when candidate.Because is { Facts.IsUnlisted: true } => ForYou,
         ListSource.BoughtTogether => new("bought_together"u8, "Bought together in "u8, candidate.Because),
         ListSource.Similar => new("goes_with"u8, "Goes with "u8, candidate.Because),
         ListSource.Segment => new("popular_in_segment"u8, "Popular in your segment "u8),
@@ -62,7 +65,7 @@ internal readonly ref struct ReasonText
             Interest.Carted => new("seen"u8, "You had this in your cart"u8),
             Interest.Wished => new("seen"u8, "You wished for this"u8),
             Interest.Seen => new("seen"u8, "You looked at this"u8),
-            _ when because is null || because == product => new("for_you"u8, "Chosen for you"u8),
+            _ when because is null || because == product || because.Facts.IsUnlisted => ForYou,
             _ => state.InterestIn(because) switch
             {
                 Interest.Bought => new("because_you_bought"u8, "Because you bought "u8, because),

@@ -77,6 +77,8 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
                 cross join newest
                 where d.day > newest.day - 28
                 group by product_id
+                having (select true from products p where p.product_id = d.product_id)
+                    or not exists (select from products)
             ),
             shop as (select sum(recent) / nullif(sum(before), 0) as growth from weeks),
             expected as (select product_id, recent, before * growth as usual from weeks cross join shop)

@@ -83,7 +83,13 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         Assert.Equal(("Teapots", "Mugs", 2 / 7.0), (mugs.FromNames.Single(), mugs.ToName, mugs.Support));
         Assert.Equal(1.4, mugs.Lift, 9);
 
-        Assert.Equal(4, (await ReadAsync("/v1/rules")).Count);
+        // The catalogue has neither x nor y.
+        Assert.Equal(2, (await ReadAsync("/v1/rules")).Count);
+        Assert.Empty(await ReadAsync("/v1/baskets/complete?products=x"));
+        await DescribeAsync("x", "Toys");
+        await DescribeAsync("y", "Toys");
+        await Eventually.ReadAsync(() => ReadAsync("/v1/baskets/complete?products=x"), rules => rules is [{ To: "y" }]);
+
         Assert.Equal(["s1", "m1"], await FromAsync("Garden"));
         Assert.Equal(["s1", "m1"], await FromAsync("home/mugs"));
         Assert.Empty(await FromAsync("Teapots"));

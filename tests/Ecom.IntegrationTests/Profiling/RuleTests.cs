@@ -17,6 +17,7 @@ public sealed class RuleTests(Backends backends) : ProfilingFixture(backends)
     {
         await using var second = await StartServiceAsync();
         await NameAsync("tea", "Green tea");
+        await NameAsync("cup", "Cup");
 
         // tea in 4 of 10 baskets, cup in 5, both in 3; the cancelled and the one out of the window do not count.
         string[][] baskets =
@@ -48,7 +49,7 @@ public sealed class RuleTests(Backends backends) : ProfilingFixture(backends)
                 }));
         var rule = rules.Single(one => one.To == "cup");
         Assert.Equal(["Green tea"], rule.FromNames);
-        Assert.Equal("cup", rule.ToName);
+        Assert.Equal("Cup", rule.ToName);
         Assert.Equal((0.3, 0.75, 1.5, 3), (rule.Support, rule.Confidence, rule.Lift, rule.Baskets));
         Assert.Equal(("exact", 4, 2), (rule.Source, rule.FromBaskets, rule.Conviction!.Value));
         Assert.Equal(2 * 55 / 210.0, rule.PValue!.Value, 9); // 55 of 210 ways are as good, and two rules were tried.
