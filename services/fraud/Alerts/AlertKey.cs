@@ -43,6 +43,9 @@ internal static class AlertKey
     /// <summary>Key of the alert of a ring: its payments are one, whatever their reasons.</summary>
     public static string OfRing(Guid ringId) => $"ring:{ringId}|campaign";
 
+    /// <summary>Key of the alert for a surge of unrelated payments with the same leading reason.</summary>
+    public static string OfSurge(string code) => $"shop:{ShopEvent.Shop}|{code}";
+
     /// <summary>Whether a key is of what strangers share only if they belong together, over hours or days.</summary>
     public static bool IsOfStrangers(string dedupBase) =>
         _strangers.Any(kind => dedupBase.StartsWith($"{kind}:", StringComparison.OrdinalIgnoreCase));

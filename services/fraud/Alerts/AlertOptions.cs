@@ -27,6 +27,13 @@ internal sealed class AlertOptions
             ["address_known_fraud"] = EntityKind.Address,
         };
 
+    /// <summary>
+    /// With this many open alerts for one leading reason of the model within <see cref="DedupWindow"/>, further
+    /// payments with that reason share one alert. Default 20.
+    /// </summary>
+    [Range(2, 1_000_000)]
+    public int SurgeAlerts { get; init; } = 20;
+
     /// <summary>Score from which an alert for review is of medium severity. Default 0.7.</summary>
     [Range(0.0, 1.0)]
     public double MediumScore { get; init; } = 0.7;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
 
@@ -47,8 +46,6 @@ internal sealed record ModelResponse
         SuspendedBecause = role.SuspendedBecause,
         SuspendedBy = role.SuspendedBy,
         TrustedAt = role.TrustedAt,
-        Drift = role.Drift is null
-            ? null
-            : JsonSerializer.Deserialize<ModelDrift>(role.Drift, JsonSerializerOptions.Web),
+        Drift = role.ReadDrift(),
     };
 }

@@ -7,8 +7,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Fraud.Jobs;
 
 /// <summary>
-/// Watches the champion: suspends it when payments are no longer what it learnt from, keeps the looks of a day within
-/// the team's budget, and measures scores by what became known.
+/// Watches the champion: raises an alarm when its scores shift, suspends it for broken inputs or bad outcomes, keeps
+/// the reviews of a day within the team's budget, and measures scores against labels.
 /// </summary>
 internal sealed partial class ModelJob(
     ModelStore models,
@@ -62,15 +62,22 @@ internal sealed partial class ModelJob(
         var now = clock.GetUtcNow();
         var limits = options.Value.Model;
         var newest = await recent.ListNewestAsync(champion.Since, limits.DriftPayments, cancellation);
-        var drift = await _sample.CompareAsync(served, newest, now, cancellation);
+        var hadAlarm = champion.ReadDrift()?.Alarm is not null;
+        var drift = (await _sample.CompareAsync(served, newest, now, cancellation)).WithAlarm(limits, hadAlarm);
         Telemetry.Drift.Record(drift.Score);
-        var objection = drift.Objection(served, limits, champion.SuspendedAt is not null);
+        if (drift.Alarm is not null && !hadAlarm)
+        {
+            LogAlarm(drift.Alarm);
+        }
+
+        var objection = drift.Objection(served, limits)
+            ?? (await recent.CountOutcomesAsync(champion.Version, [.. newest], cancellation)).Objection;
         if (await models.WatchAsync(champion, drift, objection, cancellation))
         {
             LogSuspended(objection!);
         }
         else if (objection is null && champion.SuspendedBy == ModelStore.Guard && await models.ResumeAsync(
-            champion.Version, "Payments look as they did when it was trained.", ModelStore.Guard, cancellation))
+            champion.Version, "The reason for the suspension is gone.", ModelStore.Guard, cancellation))
         {
             LogResumed(champion.Version);
         }
@@ -108,6 +115,9 @@ internal sealed partial class ModelJob(
             LogPriced(price);
         }
     }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "The model's scores have shifted, possibly by an attack: {Alarm}")]
+    private partial void LogAlarm(string alarm);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The model is suspended, rules decide alone: {Reason}")]
     private partial void LogSuspended(string reason);

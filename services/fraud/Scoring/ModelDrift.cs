@@ -8,6 +8,13 @@ internal sealed record ModelDrift
 {
     private const int MostFeatures = 10;
 
+    // An input is missing if it was nearly always present in training and is nearly always absent now.
+    private const double MaxMissingInTraining = 0.01;
+    private const double MinMissingNow = 0.9;
+
+    // Scores are elevated from this mean rank among the training scores on; unchanged scores have 0.5.
+    private const double ElevatedRank = 0.6;
+
     /// <summary>Payments that were compared.</summary>
     public required int Payments { get; init; }
 
@@ -23,19 +30,34 @@ internal sealed record ModelDrift
     public required DateTimeOffset MeasuredAt { get; init; }
 
     /// <summary>
-    /// The bin of each feature of a payment, then that of its score; the version scores it again, since it may be
-    /// suspended.
+    /// Inputs that have gone missing. Empty if the scores are elevated even with typical values in their place, so
+    /// that attackers cannot suspend the model by withholding an input.
+    /// </summary>
+    public IReadOnlyList<string> BrokenInputs { get; init; } = [];
+
+    /// <summary>Describes a large shift of the scores; null if there is none.</summary>
+    public string? Alarm { get; init; }
+
+    /// <summary>
+    /// The bin of each feature of a payment, that of its score with typical values for missing inputs, and that of its
+    /// score. The version scores the payment again, since it may be suspended.
     /// </summary>
     public static byte[] BinsOf(ServedModel served, IReadOnlyDictionary<string, double?> vector)
     {
         var (reference, row) = (served.Model.Reference, served.RowOf(vector));
-        var bins = new byte[row.Length + 1];
+        var bins = new byte[row.Length + 2];
+        bins[^1] = checked((byte)reference.Score.BinOf(served.Model.Score(row)));
+        var isImputed = false;
         for (var at = 0; at < row.Length; at++)
         {
             bins[at] = checked((byte)reference.Features[at].BinOf(row[at]));
+            if (float.IsNaN(row[at]) && IsExpected(reference.Features[at]))
+            {
+                (row[at], isImputed) = ((float)reference.Features[at].Quantile(0.5), true);
+            }
         }
 
-        bins[^1] = checked((byte)reference.Score.BinOf(served.Model.Score(row)));
+        bins[^2] = isImputed ? checked((byte)reference.Score.BinOf(served.Model.Score(row))) : bins[^1];
         return bins;
     }
 
@@ -65,15 +87,28 @@ internal sealed record ModelDrift
                     .OrderByDescending(drift => drift.Index)
                     .Take(MostFeatures),
             ],
+            BrokenInputs = payments == 0 || sample.Average(bins => Rank(reference.Score, bins[^2])) >= ElevatedRank
+                ? []
+                : [.. model.Names.Where((_, at) =>
+                    IsExpected(reference.Features[at]) && features[at][0] >= MinMissingNow * payments)],
             MeasuredAt = now,
         };
     }
 
-    /// <summary>Why the version must not decide; null if it may.</summary>
-    /// <param name="served">The version.</param>
-    /// <param name="options">What is too much.</param>
-    /// <param name="isSuspended">Whether it is suspended: it comes back at half of what suspends it.</param>
-    public string? Objection(ServedModel served, ModelOptions options, bool isSuspended)
+    /// <summary>Sets <see cref="Alarm"/> if the scores have shifted.</summary>
+    /// <param name="options">The limits.</param>
+    /// <param name="wasRaised">Whether the last check had an alarm, which ends only at half of the limit.</param>
+    public ModelDrift WithAlarm(ModelOptions options, bool wasRaised) => this with
+    {
+        Alarm = Payments >= options.LeastPayments && Score - Chance >= options.SuspendAt / (wasRaised ? 2 : 1)
+            ? FormattableString.Invariant($"The scores of the newest {Payments} payments are spread differently than ")
+                + FormattableString.Invariant($"in training: stability index {Score:0.00}. Most changed: ")
+                + string.Join(", ", Features.Take(3).Select(feature => feature.Name)) + "."
+            : null,
+    };
+
+    /// <summary>Why the version must be suspended, or null. A shift alone is no reason: attacks cause one.</summary>
+    public string? Objection(ServedModel served, ModelOptions options)
     {
         if (MeasuredAt - served.Model.TrainedOn.To is var age && age > options.MaxAge)
         {
@@ -81,13 +116,22 @@ internal sealed record ModelDrift
                 $"Version {served.Version} learnt from payments that are at least {age.TotalDays:0} days old.");
         }
 
-        var limit = options.SuspendAt / (isSuspended ? 2 : 1);
-        return Payments >= options.LeastPayments && Score - Chance >= limit
-            ? FormattableString.Invariant($"The scores of the newest {Payments} payments are spread differently than ")
-                + FormattableString.Invariant($"those that version {served.Version} learnt from: stability index ")
-                + FormattableString.Invariant($"{Score:0.00}. Most changed: ")
-                + string.Join(", ", Features.Take(3).Select(feature => feature.Name)) + "."
+        return Alarm is not null && BrokenInputs.Count > 0
+            ? $"Inputs of the model are missing: {string.Join(", ", BrokenInputs.Take(3))}. {Alarm}"
             : null;
+    }
+
+    private static bool IsExpected(ReferenceBins feature) => feature.Shares[0] <= MaxMissingInTraining;
+
+    private static double Rank(ReferenceBins reference, int bin)
+    {
+        var rank = reference.Shares[bin] / 2;
+        foreach (var share in reference.Shares[..bin])
+        {
+            rank += share;
+        }
+
+        return rank;
     }
 }
 

@@ -17,7 +17,7 @@ internal sealed class ModelOptions
 
     /// <summary>
     /// Population stability index of the scores, less what chance alone makes of a sample of the size, from which the
-    /// model is suspended. Default 0.25, by custom a great change.
+    /// drift alarm is raised. The model is suspended only if inputs are missing too. Default 0.25.
     /// </summary>
     [Range(0.01, 100.0)]
     public double SuspendAt { get; init; } = 0.25;

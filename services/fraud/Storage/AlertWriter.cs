@@ -63,7 +63,8 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
             Campaign = campaign,
             DedupBase = campaign is { RingId: var id }
                 ? AlertKey.OfRing(id)
-                : AlertKey.BaseOf(payment, decision.Reasons, _options.Entities),
+                : await FindSurgeKeyAsync(connection, payment, decision, cancellation)
+                    ?? AlertKey.BaseOf(payment, decision.Reasons, _options.Entities),
             Ring = ring,
             TraceParent = Activity.Current is { Recorded: true } current ? current.Id : null,
         };
@@ -118,6 +119,27 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         ModelVersion = decision.Opinion?.Version,
         Fallback = decision.Fallback,
     };
+
+    // An attack from many unrelated accounts would otherwise bury the team under one alert for each payment.
+    private async Task<string?> FindSurgeKeyAsync(
+        NpgsqlConnection connection, PaymentAttempted payment, Decision decision, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select count(*) >= @SurgeAlerts
+            from (
+                select reason_codes, window_start from alerts
+                where state = 'open' order by position desc limit 10 * @SurgeAlerts) newest
+            where reason_codes[1] = @code and window_start > @from and window_start < @to
+            """;
+
+        var (at, window) = (payment.AttemptedAt.UtcDateTime, _options.DedupWindow);
+        return ShownReasons.Of(decision.Reasons) is [{ Code: var code }, ..]
+            && code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal)
+            && await connection.ExecuteScalarAsync<bool>(
+                Sql, new { _options.SurgeAlerts, code, from = at - window, to = at + window }, cancellation)
+                ? AlertKey.OfSurge(code)
+                : null;
+    }
 
     private async Task<GatheredAlerts?> FindOpenAsync(
         NpgsqlConnection connection, Suspicion suspicion, CancellationToken cancellation)

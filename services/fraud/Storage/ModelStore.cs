@@ -129,8 +129,8 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
     }
 
     /// <summary>
-    /// Notes how the payments of the champion differ from what it learnt from; suspends it if they do too much, and
-    /// asks for a training.
+    /// Stores the champion's drift and suspends it if there is an objection. A new suspension or alarm requests a
+    /// training.
     /// </summary>
     /// <param name="champion">The champion.</param>
     /// <param name="drift">What was found.</param>
@@ -152,9 +152,9 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
             cancellation);
         var isSuspended = objection is not null && await SuspendAsync(
             connection, champion.Version, objection, Guard, drift.MeasuredAt, cancellation);
-        if (isSuspended)
+        if (isSuspended || (drift.Alarm is not null && champion.ReadDrift()?.Alarm is null))
         {
-            // Once a suspension: training knows runs by their ids.
+            // Once a suspension or alarm: training knows runs by their ids.
             var request = new TrainModel
             {
                 RunId = PaymentIds.Training(champion.Version, drift.MeasuredAt),
@@ -272,6 +272,9 @@ internal sealed record ModelRole
         ArtefactPath = ArtefactPath,
         ArtefactSha256 = ArtefactSha256,
     };
+
+    public ModelDrift? ReadDrift() =>
+        Drift is null ? null : JsonSerializer.Deserialize<ModelDrift>(Drift, JsonSerializerOptions.Web);
 }
 
 /// <summary>What was done to a version.</summary>

@@ -1,4 +1,5 @@
 using Ecom.Fraud.Payments;
+using Ecom.Fraud.Scoring;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -40,6 +41,26 @@ internal sealed class RecentDecisions(NpgsqlDataSource database, VectorStore vec
         }
 
         return found;
+    }
+
+    /// <summary>Counts the labels of those payments that a version held or blocked.</summary>
+    public async Task<ReviewOutcomes> CountOutcomesAsync(int version, string[] payments, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            select count(*), count(label.fraud), count(*) filter (where label.fraud),
+                coalesce(sum(model_score) filter (where label.fraud is not null), 0)::float8
+            from decisions
+            left join lateral (
+                select fraud from labels
+                where labels.payment_id = decisions.payment_id and source <> 'maturity'
+                order by {LabelStore.Newest}
+                limit 1) label on true
+            where payment_id = any(@payments) and model_version = @version and model_decision <> 'Allow'
+            """;
+
+        var (stopped, reviewed, frauds, expected) =
+            await database.QuerySingleAsync<(long, long, long, double)>(Sql, new { version, payments }, cancellation);
+        return new ReviewOutcomes(stopped, reviewed, frauds, expected);
     }
 
     /// <summary>The newest decisions that a version had a part in, newest first, imported ones left out.</summary>

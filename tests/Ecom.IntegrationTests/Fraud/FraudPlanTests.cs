@@ -236,6 +236,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await AssertCheapAsync<QualityStore>(quality => quality.MeasureAsync(_now, default));
         await AssertCheapAsync<RecentDecisions>(async recent => await recent.ReadVectorsAsync(
             [.. await recent.ListNewestAsync(_now.AddDays(-30), Page, default)], default));
+        await AssertCheapAsync<RecentDecisions>(recent => recent.CountOutcomesAsync(1, ["p3"], default));
         await AssertCheapAsync<RecentChanges>(recent => recent.PruneAsync(default));
         await AssertCheapAsync<PaymentLedger>(ledger => ledger.ReadUncountedAsync(_now, Page, default));
         await AssertCheapAsync<LabelStore>(labels => labels.MatureAsync(TimeSpan.FromDays(30), Page, default));

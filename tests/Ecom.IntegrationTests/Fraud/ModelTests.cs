@@ -18,7 +18,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.Fraud;
 
 /// <summary>The model in the service: one test after the other, each promotes versions of its own.</summary>
-public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixture>
+public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixture>
 {
     private const long Suspicious = 20_000;
     private const long Harmless = 5_000;
@@ -140,17 +140,17 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
     }
 
     [Fact]
-    public async Task When_payments_are_other_ones_than_it_learnt_from_the_guard_suspends_and_asks_for_a_training()
+    public async Task When_an_input_is_broken_the_guard_suspends_and_asks_for_a_training()
     {
-        await ServeAsync(501, Model());
+        await ServeAsync(501, DeviceModel());
         for (var i = 0; i < 60; i++)
         {
-            await DecideAsync($"drift-{i}", Suspicious);
+            await DecideWithoutDeviceAsync($"drift-{i}");
         }
 
         await Eventually.BeTrueAsync(() => Task.FromResult(Models(fixture.First).Fallback is not null));
         var fallback = Models(fixture.First).Fallback!;
-        Assert.Contains("amount", fallback, StringComparison.Ordinal);
+        Assert.Contains(DeviceFeature, fallback, StringComparison.Ordinal);
         Assert.Equal(fallback, (await DecideAsync("drift-rules", Suspicious)).Fallback);
         var asked = await fixture.HearAsync<TrainModel>(request => request.RequestedAt >= _now);
         Assert.True(asked.Retrain);
@@ -171,10 +171,10 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
     [Fact]
     public async Task A_version_that_the_guard_suspended_comes_back_when_payments_are_as_it_knows_them()
     {
-        await ServeAsync(551, Model());
+        await ServeAsync(551, DeviceModel());
         for (var i = 0; i < 60; i++)
         {
-            await DecideAsync($"drift-again-{i}", Suspicious);
+            await DecideWithoutDeviceAsync($"drift-again-{i}");
         }
 
         await Eventually.BeTrueAsync(() => Task.FromResult(Models(fixture.First).Fallback is not null));
@@ -184,7 +184,7 @@ public sealed class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixtur
         }
 
         await FallbackAsync(null);
-        Assert.Equal(FraudDecision.Block, (await DecideAsync("drift-trusted", Suspicious)).Verdict);
+        Assert.Equal(FraudDecision.Block, (await DecideWithoutDeviceAsync("drift-trusted")).Verdict);
     }
 
     [Fact]

@@ -20,46 +20,54 @@ public sealed class ModelDriftTests
 
         Assert.Equal(2_000, drift.Payments);
         Assert.InRange(drift.Score, 0, 0.01);
-        Assert.Null(drift.Objection(_model, _options, isSuspended: false));
+        Assert.Null(drift.WithAlarm(_options, wasRaised: false).Alarm);
     }
 
     [Fact]
-    public void Other_payments_are_and_the_feature_that_changed_is_named()
+    public void Rising_scores_raise_an_alarm_that_names_the_feature_and_do_not_suspend()
     {
-        var drift = ModelDrift.Of(_model, Payments(2_000, i => 6_000 + i), _now);
+        var drift = ModelDrift.Of(_model, Payments(2_000, i => 6_000 + i), _now).WithAlarm(_options, wasRaised: false);
 
         Assert.Equal("amount", drift.Features[0].Name);
-        Assert.True(drift.Score > 1);
-        Assert.Contains(
-            "amount", drift.Objection(_model, _options, isSuspended: false), StringComparison.Ordinal);
+        Assert.Contains("amount", drift.Alarm, StringComparison.Ordinal);
+        Assert.Null(drift.Objection(_model, _options));
+    }
+
+    [Theory]
+    [InlineData(9_000, false)]
+    [InlineData(double.NaN, true)]
+    public void Missing_inputs_suspend_unless_the_scores_are_high_anyway(double amount, bool isSuspended)
+    {
+        var payment = ModelDrift.BinsOf(_model, VectorOf(amount));
+
+        var drift = ModelDrift.Of(_model, [.. Enumerable.Repeat(payment, 2_000)], _now).WithAlarm(_options, false);
+
+        Assert.NotNull(drift.Alarm);
+        Assert.Equal(isSuspended, drift.Objection(_model, _options) is not null);
     }
 
     [Fact]
-    public void A_suspended_version_comes_back_at_half_of_what_suspends_it()
+    public void An_alarm_ends_at_half_of_the_limit()
     {
-        // Between half the limit and the limit.
         var drift = ModelDrift.Of(_model, Payments(2_000, i => i % 10 < 7 ? 5_200 : 4_800), _now);
 
         Assert.InRange(drift.Score, 0.125, 0.25);
-        Assert.Null(drift.Objection(_model, _options, isSuspended: false));
-        Assert.NotNull(drift.Objection(_model, _options, isSuspended: true));
+        Assert.Null(drift.WithAlarm(_options, wasRaised: false).Alarm);
+        Assert.NotNull(drift.WithAlarm(_options, wasRaised: true).Alarm);
     }
 
-    [Fact]
-    public void Few_payments_prove_nothing()
-    {
-        var drift = ModelDrift.Of(_model, Payments(999, i => 9_000), _now);
-
-        Assert.Null(drift.Objection(_model, _options, isSuspended: false));
-        Assert.Null(ModelDrift.Of(_model, [], _now).Objection(_model, _options, isSuspended: false));
-    }
+    [Theory]
+    [InlineData(0)]
+    [InlineData(999)]
+    public void Few_payments_prove_nothing(int count) =>
+        Assert.Null(ModelDrift.Of(_model, Payments(count, i => 9_000), _now).WithAlarm(_options, false).Alarm);
 
     [Fact]
     public void A_model_that_learnt_long_ago_is_not_trusted()
     {
         var drift = ModelDrift.Of(_model, [], _now.AddDays(90));
 
-        Assert.Contains("100 days", drift.Objection(_model, _options, isSuspended: false), StringComparison.Ordinal);
+        Assert.Contains("100 days", drift.Objection(_model, _options), StringComparison.Ordinal);
     }
 
     [Fact]

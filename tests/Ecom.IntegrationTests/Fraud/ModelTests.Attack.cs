@@ -1,0 +1,96 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Ecom.Algorithms.Fraud;
+using Ecom.Contracts;
+using Ecom.Contracts.Fraud;
+using Ecom.Contracts.Models;
+using Ecom.Fraud.Storage;
+using Ecom.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Fraud;
+
+/// <content>The guard tells an attack from broken inputs and bad outcomes.</content>
+public sealed partial class ModelTests
+{
+    private const string DeviceFeature = "device_payments_1d";
+
+    [Fact]
+    public async Task An_attack_raises_one_alarm_and_the_model_keeps_blocking()
+    {
+        await ServeAsync(901, Model());
+        await DecideManyAsync("attack", 60);
+
+        var champion = await WaitForGuardAsync(payments: 60);
+        Assert.Null((string?)champion["suspendedBecause"]);
+        Assert.Contains("amount", (string?)champion["drift"]!["alarm"], StringComparison.Ordinal);
+
+        // A few customers who were blocked by mistake do not refute the model.
+        await LabelGenuineAsync("attack", 25);
+        Assert.Equal(FraudDecision.Block, (await DecideAsync("attack-next", Suspicious)).Verdict);
+        Assert.Null((string?)(await WaitForGuardAsync(payments: 61))["suspendedBecause"]);
+        await fixture.HearAsync<TrainModel>(request => request.RequestedAt >= _now);
+        await CloseAlertsAsync();
+    }
+
+    [Fact]
+    public async Task A_surge_of_payments_that_the_model_stops_for_one_reason_shares_an_alert()
+    {
+        await ServeAsync(911, Model());
+        await CloseAlertsAsync();
+        await DecideManyAsync("surge", 30);
+
+        Assert.Equal(21, await ScalarAsync("select count(*) from alerts where payment_id like 'surge-%'"));
+        Assert.Equal(10, await ScalarAsync("select occurrences from alerts where payment_id = 'surge-20'"));
+        await CloseAlertsAsync();
+    }
+
+    [Fact]
+    public async Task A_model_is_suspended_when_analysts_clear_what_it_stopped()
+    {
+        await ServeAsync(921, Model());
+        await DecideManyAsync("cleared", 25);
+        await LabelGenuineAsync("cleared", 25);
+        await DecideAsync("cleared-next", Harmless);
+
+        var champion = await WaitForGuardAsync(payments: 26);
+        Assert.Contains("found 0 frauds", (string?)champion["suspendedBecause"], StringComparison.Ordinal);
+        await CloseAlertsAsync();
+    }
+
+    // Its training data always had a device, and it blocks payments without one.
+    private FraudModel DeviceModel() => PlantedFraudModel.Make(
+        -1, 0.001, 0.99, _now.AddDays(-10), names: [DeviceFeature, .. PlantedFraudModel.Names.Skip(1)]);
+
+    private Task<Decision> DecideWithoutDeviceAsync(string id) =>
+        fixture.First.Services.GetRequiredService<DecisionStore>().DecideAsync(
+            FraudFixture.Payment(id, $"c-{id}", "none", TimeProvider.System.GetUtcNow()) with { Source = new Source() },
+            Arrival.Request,
+            CancellationToken.None);
+
+    private async Task DecideManyAsync(string prefix, int count)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            await DecideAsync($"{prefix}-{i}", Suspicious, at: _now);
+        }
+    }
+
+    private async Task LabelGenuineAsync(string prefix, int count)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            await fixture.First.Services.GetRequiredService<LabelStore>().RecordAsync(
+                new NewLabel(Guid.NewGuid(), $"{prefix}-{i}", false, "analyst", null, _now), CancellationToken.None);
+        }
+    }
+
+    // Open alerts would make the payments of the next test part of a surge.
+    private Task CloseAlertsAsync() =>
+        ExecuteAsync("update alerts set state = 'closed', closed_at = now() where state = 'open'");
+
+    private Task<JsonNode> WaitForGuardAsync(int payments) => Eventually.ReadAsync(
+        async () => (await _client.GetFromJsonAsync<JsonNode>("/v1/models"))!["champion"]!,
+        champion => (int?)champion["drift"]?["payments"] == payments);
+}
