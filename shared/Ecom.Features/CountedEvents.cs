@@ -1,10 +1,11 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using Ecom.Contracts.Behaviour;
 
 namespace Ecom.Features;
 
-/// <summary>How often customers did what the shop chose to count: features made of names of its own events.</summary>
+/// <summary>How often customers did what the shop chose to count: features made of event names.</summary>
 public static class CountedEvents
 {
     private static readonly ShopEventKind[] _events = [ShopEventKind.CustomEvent, ShopEventKind.ProductUnwished];
@@ -20,14 +21,16 @@ public static class CountedEvents
         {
             Name = $"customer_event_{WordsOf(name)}",
             Entity = EntityKind.Customer,
-            Events = _events,
+            Events = StandardEvents.Find(name) is { Kind: var kind }
+                ? [.. _events.Union([Enum.Parse<ShopEventKind>(kind)])]
+                : _events,
             Filter = [new FieldEquals(EventField.Name, name)],
             Aggregation = Aggregation.Count,
             Tiling = Tiling.Graded,
             Windows = [.. Days.Select(days => TimeSpan.FromDays(days))],
             Default = 0,
             Type = FeatureType.Integer,
-            Description = $"Events \"{name}\".",
+            Description = $"Events \"{StandardEvents.Find(name)?.Name ?? name}\".",
             Owner = "shop",
         });
     }
@@ -38,6 +41,13 @@ public static class CountedEvents
         ArgumentNullException.ThrowIfNull(definition);
         return definition.Filter is [{ Field: EventField.Name, Value: var name }] ? name : null;
     }
+
+    /// <summary>Whether an event is the standard event that a name stands for.</summary>
+    internal static bool IsStandardEvent(ShopEvent shopEvent, string name) =>
+        StandardEvents.Find(name) is { } standard
+        && (standard.Kind == nameof(CustomEvent)
+            ? shopEvent.Name == standard.Name
+            : shopEvent.Kind.ToString() == standard.Kind);
 
     // Letters of other scripts have no place in the name of a feature: their hash tells one event from another.
     private static string WordsOf(string name)

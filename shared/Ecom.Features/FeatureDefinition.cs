@@ -115,7 +115,8 @@ public sealed record FeatureDefinition
         ArgumentNullException.ThrowIfNull(shopEvent);
         foreach (var condition in Filter)
         {
-            if (shopEvent.Text(condition.Field) != condition.Value)
+            if (shopEvent.Text(condition.Field) != condition.Value
+                && !(condition.Field == EventField.Name && CountedEvents.IsStandardEvent(shopEvent, condition.Value)))
             {
                 return false;
             }

@@ -26,6 +26,18 @@ internal sealed class EventCounts(FeatureSet set)
     public static bool IsCount(Measure measure) =>
         CountedEvents.Days.Any(days => measure.Name == $"events_{days}d");
 
+    /// <summary>Why rules cannot count an event, given the names that the shop chose; null if they can.</summary>
+    public static string? FindProblem(string name, IReadOnlyCollection<string> chosen) =>
+        StandardEvents.Find(name)?.Kind switch
+        {
+            nameof(ShopEventKind.PaymentAttempted) or nameof(ShopEventKind.PaymentDisputed) =>
+                $"Rules cannot count \"{name}\" by name: use a feature of payments, such as customer_payments_1d.",
+            nameof(ShopEventKind.OrderCancelled) => $"Rules cannot count \"{name}\": fraud receives no cancellations.",
+            _ when chosen.Contains(name) => null,
+            _ => $"Events \"{name}\" are not counted: add the name with ./ecom shop --event, or to the setting "
+                + "Shop:Events.",
+        };
+
     /// <summary>The vector with the counts behind it; the same if the shop chose none.</summary>
     /// <param name="vector">The numbers of a payment.</param>
     /// <param name="payment">The payment.</param>

@@ -52,10 +52,9 @@ internal static partial class RuleMatching
         };
 
     private static IEnumerable<Diagnostic> OfEvent(Call call, IReadOnlyCollection<string> events) =>
-        call.Arguments is [TextLiteral name] && !events.Contains(name.Value)
-        && EventCounts.IsCount(new Measure(call.Function, name.Value))
-            ? [Diagnostic.At(name.Span, Code, $"Events \"{name.Value}\" are not counted: add the name with "
-                + "./ecom shop --event, or to the setting Shop:Events.")]
+        call.Arguments is [TextLiteral name] && EventCounts.IsCount(new Measure(call.Function, name.Value))
+        && EventCounts.FindProblem(name.Value, events) is { } problem
+            ? [Diagnostic.At(name.Span, Code, problem)]
             : [];
 
     private static IEnumerable<Diagnostic> OfText(FeatureReference feature, TextLiteral text)

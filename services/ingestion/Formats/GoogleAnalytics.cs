@@ -1,8 +1,8 @@
-using System.Collections.Frozen;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Ecom.Features;
 using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Formats;
@@ -12,26 +12,6 @@ internal static class GoogleAnalytics
 {
     private const string PageView = "page_view";
     private const long LastMicrosecond = 253_402_300_799_999_999;
-
-    // Other names are events of the shop's own.
-    private static readonly FrozenDictionary<string, string> _events = new Dictionary<string, string>
-    {
-        ["view_item"] = "Product Viewed",
-        ["select_item"] = "Product Clicked",
-        ["add_to_cart"] = "Product Added",
-        ["remove_from_cart"] = "Product Removed",
-        ["add_to_wishlist"] = "Product Added to Wishlist",
-        ["view_item_list"] = "Product List Viewed",
-        ["search"] = "Products Searched",
-        ["view_search_results"] = "Products Searched",
-        ["view_cart"] = "Cart Viewed",
-        ["begin_checkout"] = "Checkout Started",
-        ["add_payment_info"] = "Payment Info Entered",
-        ["view_promotion"] = "Promotion Viewed",
-        ["select_promotion"] = "Promotion Clicked",
-        ["purchase"] = "Order Completed",
-        ["refund"] = "Order Refunded",
-    }.ToFrozenDictionary();
 
     /// <summary>The events of a request.</summary>
     /// <param name="body">The request.</param>
@@ -96,7 +76,7 @@ internal static class GoogleAnalytics
         to.WriteString("type", name == PageView ? "page" : "track");
         if (name is not null && name != PageView)
         {
-            to.WriteString("event", _events.GetValueOrDefault(name, name));
+            to.WriteString("event", StandardEvents.GoogleNames.GetValueOrDefault(name, name));
         }
 
         WriteEnvelope(to, request, one, messageId);

@@ -3,6 +3,7 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
+using Ecom.Features;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
 using Ecom.ServiceDefaults.Cleaning;
@@ -16,14 +17,6 @@ namespace Ecom.Ingestion.Vocabulary;
 /// </summary>
 internal sealed class EventVocabulary
 {
-    // Segment's events that no message is made for; their names are spelled in one way.
-    private static readonly string[] _plain =
-    [
-        "Product List Filtered", "Promotion Viewed", "Promotion Clicked", "Checkout Step Viewed",
-        "Checkout Step Completed", "Payment Info Entered", "Order Updated", "Coupon Entered", "Coupon Applied",
-        "Coupon Denied", "Coupon Removed", "Product Shared", "Cart Shared", "Product Removed from Wishlist",
-    ];
-
     private static readonly string[] _ofOrders =
         ["products", "total", "subtotal", "revenue", "discount", "shipping", "tax"];
 
@@ -52,31 +45,16 @@ internal sealed class EventVocabulary
         _identify = new VocabularyEntry(nameof(CustomerIdentified), identities.Identified);
         _group = new VocabularyEntry(nameof(CustomEvent), _custom.Grouped);
         _tracked = new Dictionary<string, VocabularyEntry>(
-            _plain.Select(name => KeyValuePair.Create(name, Custom(name))), EventNames.Comparer)
+            StandardEvents.Custom.Select(name => KeyValuePair.Create(name, Custom(name)))
+                .Concat(StandardEvents.Interactions.Select(one => KeyValuePair.Create(one.Name, Behaviour(one.Kind)))),
+            StandardEvents.NameComparer)
         {
-            ["Product Viewed"] = Behaviour(InteractionKind.ProductViewed),
-            ["Product Clicked"] = Behaviour(InteractionKind.ProductClicked),
-            ["Product Added"] = Behaviour(InteractionKind.ProductAdded),
-            ["Wishlist Product Added to Cart"] = Behaviour(InteractionKind.ProductAdded),
-            ["Product Removed"] = Behaviour(InteractionKind.ProductRemoved),
-            ["Product Added to Wishlist"] = Behaviour(InteractionKind.ProductWished),
-            ["Product Reviewed"] = Behaviour(InteractionKind.ProductReviewed),
-            ["Products Searched"] = Behaviour(InteractionKind.Searched),
-            ["Product List Viewed"] = Behaviour(InteractionKind.ListViewed),
-            ["Cart Viewed"] = Behaviour(InteractionKind.CartViewed),
-            ["Checkout Started"] = Behaviour(InteractionKind.CheckoutStarted),
             // Names that plug-ins send besides, some from Segment's first vocabulary.
             ["Product Added To Cart"] =
                 Unless("product_id", "Product Added To Cart", Behaviour(InteractionKind.ProductAdded)),
             ["Product Removed From Cart"] =
                 Unless("product_id", "Product Removed From Cart", Behaviour(InteractionKind.ProductRemoved)),
-            ["Viewed Product"] = Behaviour(InteractionKind.ProductViewed),
-            ["Added Product"] = Behaviour(InteractionKind.ProductAdded),
-            ["Removed Product"] = Behaviour(InteractionKind.ProductRemoved),
-            ["Viewed Product Category"] = Behaviour(InteractionKind.ListViewed),
             ["Completed Order"] = new(nameof(OrderPlaced), orders.Placed) { HasLines = true },
-            ["Recommendation Shown"] = Behaviour(InteractionKind.RecommendationShown),
-            ["Recommendation Clicked"] = Behaviour(InteractionKind.RecommendationClicked),
             ["Order Completed"] = new(nameof(OrderPlaced), orders.Placed) { HasLines = true },
             ["Order Refunded"] =
                 new(nameof(OrderRefunded), envelope => refunds.Refunded(envelope)) { HasLines = true },
@@ -90,13 +68,13 @@ internal sealed class EventVocabulary
                 ? OrderMapping.Cancelled(envelope) : Updated(envelope)),
             ["Payment Attempted"] = new(nameof(PaymentAttempted), payments.Attempted),
             ["Payment Disputed"] = new(nameof(PaymentDisputed), PaymentMapping.Disputed) { NeedsUser = false },
-        }.ToFrozenDictionary(EventNames.Comparer);
+        }.ToFrozenDictionary(StandardEvents.NameComparer);
     }
 
     /// <summary>How the log has an event: its kind, and its name if it is of the kind of custom ones.</summary>
     public (string Kind, string Name) InLog(string name) => (
         _tracked.TryGetValue(name, out var entry) ? entry.Kind : nameof(CustomEvent),
-        Array.Find(_plain, plain => EventNames.Comparer.Equals(plain, name)) ?? name);
+        StandardEvents.Custom.FirstOrDefault(plain => StandardEvents.NameComparer.Equals(plain, name)) ?? name);
 
     /// <summary>Whether a name has a meaning here.</summary>
     public bool Knows(string name) => _tracked.ContainsKey(name);

@@ -37,6 +37,27 @@ public sealed class EventCountTests
         Assert.Equal(plain.ToArray(), vector.Take(plain.Count).ToArray());
     }
 
+    [Theory]
+    [InlineData("Order Completed", ShopEventKind.OrderPlaced, null)]
+    [InlineData("added_product", ShopEventKind.ProductAdded, null)]
+    [InlineData("search", ShopEventKind.Searched, null)]
+    [InlineData("search", ShopEventKind.CustomEvent, "search")]
+    [InlineData("coupon_denied", ShopEventKind.CustomEvent, "Coupon Denied")]
+    public void Standard_events_are_counted_under_all_their_names(string name, ShopEventKind kind, string? stored)
+    {
+        var set = FraudFeatures.With([name]);
+        var memory = new FeatureMemory(set);
+        memory.Add(Event(_now.AddDays(-3), stored) with { Kind = kind, Amount = 500 });
+        memory.Add(Event(_now.AddDays(-3), "Another"));
+        var payment = Event(_now, null) with { Kind = ShopEventKind.PaymentAttempted, Amount = 500 };
+        memory.Add(payment);
+        EntityState[] before = [memory.Find(new EntityKey(EntityKind.Customer, "ann"))!];
+
+        var vector = new EventCounts(set).AddTo(PaymentVector.Of(payment, before, []), payment, before);
+
+        Assert.Equal(1, vector[EventCounts.Of(7, name)]);
+    }
+
     [Fact]
     public void A_name_that_is_not_counted_is_reported()
     {
@@ -50,6 +71,12 @@ public sealed class EventCountTests
         Assert.Contains("Shop:Events", problem.ToString(), StringComparison.Ordinal);
         Assert.Single(Measure.In(definition.When));
     }
+
+    [Theory]
+    [InlineData("Payment Attempted")]
+    [InlineData("Order Canceled")]
+    public void A_standard_event_that_rules_cannot_count_is_reported_even_if_chosen(string name) =>
+        Assert.Contains("cannot count", EventCounts.FindProblem(name, [name]), StringComparison.Ordinal);
 
     [Fact]
     public void Without_chosen_events_nothing_is_rebuilt()

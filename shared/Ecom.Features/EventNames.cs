@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 
-namespace Ecom.Ingestion.Vocabulary;
+namespace Ecom.Features;
 
 /// <summary>Takes "Order Completed", "order_completed" and "OrderCompleted" for one name.</summary>
 internal sealed class EventNames : IEqualityComparer<string>
