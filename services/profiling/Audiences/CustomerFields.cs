@@ -1,3 +1,5 @@
+using Ecom.Contracts.Orders;
+using Ecom.Features;
 using Ecom.Rules;
 using Ecom.Rules.Checking;
 
@@ -11,7 +13,7 @@ internal sealed class CustomerFields
     public const string Orders = "orders";
     public const string Interest = "interest";
 
-    /// <summary>The windows that events of the shop's own are counted over, in days, the longest last.</summary>
+    /// <summary>The windows that events are counted over, in days, the longest last.</summary>
     public static readonly int[] EventDays = [1, 7, 30, 90, 365];
 
     private readonly CustomerField[] _fields;
@@ -44,22 +46,41 @@ internal sealed class CustomerFields
         IsAlwaysKnown = true,
     };
 
-    /// <summary>How often an event of the shop's own came; what conditions can measure.</summary>
+    /// <summary>How often an event happened; what conditions can measure.</summary>
     public static CustomerField EventsOf(int days, string name) => new()
     {
         Name = new Measure(EventsIn(days), name).Feature,
-        Text = $"how often a custom event happened; also over {string.Join(", ", EventDays)} days",
+        Text = $"how often a standard or custom event happened; also over {string.Join(", ", EventDays)} days",
         Form = FieldForm.Number,
-        Sql = $$"""
-            (select coalesce(sum(did.times), 0) from custom_events did
-             where did.name = {0} and did.day >= (select (hour at time zone 'utc')::date - {{days}} from audience_clock)
-               and did.owner = any(array(select 'b:' || anonymous_id from customer_browsers
-                   where customer_browsers.customer_id = p.customer_id) || ('c:' || p.customer_id))
-               and (did.owner like 'c:%' or browser_owner(substr(did.owner, 3), did.at) = p.customer_id))
-            """,
+        Sql = CountEventsSql(days, name),
         Of = name,
         IsAlwaysKnown = true,
     };
+
+    // The name in the condition is the parameter {0}; only the constant standard name is written into the SQL.
+    private static string CountEventsSql(int days, string name)
+    {
+        const string Browsers = "from customer_browsers where customer_browsers.customer_id = p.customer_id";
+
+        var standard = StandardEvents.Find(name);
+        var names = standard is null ? "{0}" : $"{{0}}, '{standard.Value.Name}'";
+        var inWindow = $"did.day >= (select (hour at time zone 'utc')::date - {days} from audience_clock)";
+        var counted = $"""
+            (select coalesce(sum(did.times), 0) from custom_events did
+             where did.name in ({names}) and {inWindow}
+               and did.owner = any(array(select 'b:' || anonymous_id {Browsers}) || ('c:' || p.customer_id))
+               and (did.owner like 'c:%' or browser_owner(substr(did.owner, 3), did.at) = p.customer_id))
+            """;
+        return standard is { Kind: nameof(OrderPlaced) or nameof(OrderCancelled) or nameof(OrderRefunded) } order
+            ? $"""
+                {counted} + (select count(*) from order_events did
+                 where did.name = '{order.Name}' and {inWindow}
+                   and (did.customer_id = p.customer_id
+                       or did.anonymous_id = any(array(select anonymous_id {Browsers}))
+                           and browser_owner(did.anonymous_id, did.at) = p.customer_id))
+                """
+            : counted;
+    }
 
     private static CustomerField? Measured(Measure measure) =>
         measure.Name == Interest ? InterestIn(measure.Of)

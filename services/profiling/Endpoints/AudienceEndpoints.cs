@@ -1,5 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Security.Claims;
+using Ecom.Contracts.Payments;
+using Ecom.Features;
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Storage;
 using Ecom.Rules.Checking;
@@ -253,7 +255,9 @@ internal static class AudienceEndpoints
         {
             if (what != CustomerFields.Interest && !await store.HasHappenedAsync(asked, cancellation))
             {
-                notes.Add($"No event \"{asked}\" has come in the last year: names must match exactly.");
+                notes.Add(StandardEvents.Find(asked)?.Kind is nameof(PaymentAttempted) or nameof(PaymentDisputed)
+                    ? $"Audiences cannot count \"{asked}\": profiling receives no payments, so it is always 0."
+                    : $"No event \"{asked}\" has come in the last year: names must match exactly.");
             }
             else if (what == CustomerFields.Interest && !await store.IsSoldAsync(asked, cancellation))
             {

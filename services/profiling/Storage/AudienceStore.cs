@@ -1,3 +1,4 @@
+using Ecom.Features;
 using Ecom.Profiling.Audiences;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
@@ -120,11 +121,16 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
         return rows.ToDictionary(row => row.Purpose, row => row.Customers);
     }
 
-    /// <summary>Whether an event of the shop's own came at all.</summary>
+    /// <summary>Whether a standard or custom event is stored at all.</summary>
     public async Task<bool> HasHappenedAsync(string name, CancellationToken cancellation)
     {
+        const string Sql = """
+            select exists (select from custom_events where name in (@name, @standard))
+                or exists (select from order_events where name = @standard and day is not null)
+            """;
+
         return await database.ExecuteScalarAsync<bool>(
-            "select exists (select from custom_events where name = @name)", new { name }, cancellation);
+            Sql, new { name, standard = StandardEvents.Find(name)?.Name ?? name }, cancellation);
     }
 
     /// <summary>Names that products have as category or brand.</summary>

@@ -32,9 +32,14 @@ internal static class ClockTurn
                 returning last.hour as before
             ), faded as (
                 select distinct owner from turned cross join unnest(@Windows) as days
-                join custom_events on day >= (before at time zone 'utc')::date - days
+                join (
+                    select owner, day from custom_events
+                    union all
+                    select coalesce('c:' || customer_id, 'b:' || anonymous_id), day from order_events
+                ) events on day >= (before at time zone 'utc')::date - days
                     and day < (@hour at time zone 'utc')::date - days
                 where exists (select from audiences where retired_at is null and condition like '%events\_%')
+                    and (select (before at time zone 'utc')::date from turned) < (@hour at time zone 'utc')::date
             )
             insert into changed_customers (customer_id, live, visit, by_clock)
             select customer_id, false, false, true from (

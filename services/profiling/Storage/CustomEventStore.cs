@@ -1,14 +1,13 @@
-using Ecom.Contracts.Behaviour;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>How often the shop's own events came, by customer or browser: table <c>custom_events</c>.</summary>
+/// <summary>Counts custom events and interactions by customer or browser: table <c>custom_events</c>.</summary>
 internal static class CustomEventStore
 {
     /// <summary>Adds to a batch what is not of robots and not of erased customers.</summary>
-    public static void Add(NpgsqlBatch batch, IEnumerable<(Owner Owner, CustomEvent Did)> events)
+    public static void Add(NpgsqlBatch batch, IEnumerable<(Owner Owner, string Name, DateTimeOffset At)> events)
     {
         const string Sql = """
             insert into custom_events (owner, name, day, at, times)
@@ -19,9 +18,9 @@ internal static class CustomEventStore
         var counts = events
             .CountBy(one => (
                 one.Owner.Key,
-                one.Did.Name,
-                Day: DateOnly.FromDateTime(one.Did.OccurredAt.UtcDateTime),
-                At: one.Owner.StoredTime(one.Did.OccurredAt)))
+                one.Name,
+                Day: DateOnly.FromDateTime(one.At.UtcDateTime),
+                At: one.Owner.StoredTime(one.At)))
             .ToArray();
         if (counts.Length > 0)
         {

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
+using Ecom.Features;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Privacy;
 using Ecom.ServiceDefaults.Storage;
@@ -70,7 +71,8 @@ internal sealed class CustomerHistory
         AddBrowsers(batch, browsers);
         AddBrowserVisits(batch, [.. VisitsOf(messages, gone).Where(visit => visit.CustomerId is null)]);
         InterestStore.Add(batch, VisitsOf(messages, gone));
-        CustomEventStore.Add(batch, CustomEventsOf(messages, gone));
+        CustomEventStore.Add(batch, CustomEventsOf(messages, gone).Concat(VisitsOf(messages, gone).Select(did =>
+            (Owner.Of(did.CustomerId, did.AnonymousId)!.Value, StandardEvents.GetName(did.Kind), did.OccurredAt))));
         AddLinks(batch, [.. messages.OfType<CustomerIdentified>()], gone);
         AddCustomers(batch, [.. kept.Where(change => !change.Owner.IsBrowser)]);
         StatedTraits.Add(
@@ -89,14 +91,14 @@ internal sealed class CustomerHistory
         .SelectMany(visit => visit.Interactions)
         .Where(did => !did.Source.IsBot && Living(did.CustomerId, did.AnonymousId, did.OccurredAt, gone) is not null);
 
-    private static IEnumerable<(Owner, CustomEvent)> CustomEventsOf(
+    private static IEnumerable<(Owner, string, DateTimeOffset)> CustomEventsOf(
         IEnumerable<object> all, ErasedSet gone) => all
         .OfType<CustomEventsRecorded>()
         .SelectMany(message => message.Events)
         .Where(did => !did.Source.IsBot)
         .Select(did => (Owner: Living(did.CustomerId, did.AnonymousId, did.OccurredAt, gone), Did: did))
         .Where(one => one.Owner is not null)
-        .Select(one => (one.Owner!.Value, one.Did));
+        .Select(one => (one.Owner!.Value, one.Did.Name, one.Did.OccurredAt));
 
     // Read under the lock, which an erasure waits for: whoever is not erased by then is deleted after this commit.
     private async Task<ErasedSet> FindErasedAsync(
@@ -143,8 +145,8 @@ internal sealed class CustomerHistory
     private static void AddCancellations(NpgsqlBatch batch, OrderCancelled[] cancellations)
     {
         const string Cancel = """
-            insert into cancelled_orders (order_id)
-            select distinct order_id from unnest($1) as cancelled (order_id) order by order_id
+            insert into cancelled_orders (order_id, cancelled_at)
+            select order_id, min(at) from unnest($1, $2) as cancelled (order_id, at) group by order_id order by order_id
             on conflict do nothing
             """;
         const string Mark = """
@@ -163,7 +165,10 @@ internal sealed class CustomerHistory
 
         if (cancellations.Length > 0)
         {
-            batch.Add(Cancel, Column(cancellations.Select(cancelled => cancelled.OrderId)));
+            batch.Add(
+                Cancel,
+                Column(cancellations.Select(cancelled => cancelled.OrderId)),
+                Column(cancellations.Select(cancelled => cancelled.CancelledAt.ToUniversalTime())));
             batch.Add(
                 Mark,
                 Column(cancellations.Select(cancelled => cancelled.OrderId)),

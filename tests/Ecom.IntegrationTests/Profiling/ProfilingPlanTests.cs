@@ -146,6 +146,19 @@ public sealed class ProfilingPlanTests(Backends backends)
         Assert.DoesNotContain(rows, node => node.Node == "Nested Loop");
     }
 
+    [Fact]
+    public async Task Counting_orders_as_events_reads_each_order_once()
+    {
+        await RunAsync("""
+            update audiences set condition = 'events_365d("Order Completed") > 0', filled_at = null;
+            """);
+        var audience = await Get<AudienceClock>().ReadNewAsync(default);
+
+        var rows = await Plans.RowsOfAsync(() => Get<AudienceClock>().FillAsync(audience!, default));
+
+        Assert.InRange(rows.Max(node => node.Rows), Many, 2 * Many);
+    }
+
     private static Task RefreshAsync(ProfileStore profiles, DueMarks due) => profiles.RefreshAsync(
         after: "", due, Page, profile => profile, _ => Task.CompletedTask, _ => [], default);
 }
