@@ -102,10 +102,11 @@ services:
       - rabbitmq:/var/lib/rabbitmq
       - ./deploy/settings/rabbitmq.conf:/etc/rabbitmq/conf.d/20-ecom.conf:ro
     healthcheck:
-      test: ["CMD", "rabbitmq-diagnostics", "-q", "check_port_connectivity"]
-      interval: 10s
-      timeout: 10s
-      retries: 20
+      # rabbitmq-diagnostics starts an Erlang VM for each check, and times out on a busy machine.
+      test: ["CMD", "bash", "-c", "</dev/tcp/127.0.0.1/5672"]
+      interval: 3s
+      timeout: 5s
+      retries: 100
 
   ingestion:
     <<: *service
