@@ -27,7 +27,12 @@ internal sealed class KnownFacts : IDisposable
             .Select(field => (Field: field, Value: ValueOf(rows, field)))
             .Where(fact => fact.Value is not null)
             .ToDictionary(fact => fact.Field, fact => fact.Value!);
-        _facts.Add(new PersonFacts(id, at, rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name, stated));
+        var table = rows[0].Table;
+        var isUnsubscribed = rows[0].Kind == RecordKind.Customers && stated.GetValueOrDefault("marketing") == "no";
+        _facts.Add(new PersonFacts(id, at, table.Mapping.Source ?? table.Mapping.Name, stated)
+        {
+            UnsubscribedAt = isUnsubscribed ? table.Table.ModifiedAt : default,
+        });
     }
 
     /// <summary>One event for each customer of whom something is known: the newest that was given.</summary>

@@ -10,6 +10,12 @@ namespace Ecom.Cli.Import;
 /// <param name="Fields">Values by field.</param>
 internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Dictionary<string, string> Fields)
 {
+    /// <summary>
+    /// The date of a customer list that shows no marketing consent, or the default value. A list shows the state at its
+    /// export, which is later than any time in its rows.
+    /// </summary>
+    public DateTimeOffset UnsubscribedAt { get; init; }
+
     /// <summary>Orders facts by customer and time.</summary>
     public static int Compare(PersonFacts one, PersonFacts other)
     {
@@ -28,6 +34,8 @@ internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, 
             to.Write(field);
             to.Write(value);
         }
+
+        to.Write(facts.UnsubscribedAt.UtcTicks);
     }
 
     public static PersonFacts Read(BinaryReader from)
@@ -39,7 +47,10 @@ internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, 
             fields.Add(from.ReadString(), from.ReadString());
         }
 
-        return new PersonFacts(id, new DateTimeOffset(at, TimeSpan.Zero), source, fields);
+        return new PersonFacts(id, new DateTimeOffset(at, TimeSpan.Zero), source, fields)
+        {
+            UnsubscribedAt = new DateTimeOffset(from.ReadInt64(), TimeSpan.Zero),
+        };
     }
 
     /// <summary>These facts and newer ones, which win.</summary>
@@ -51,13 +62,26 @@ internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, 
             merged[field] = value;
         }
 
-        return newer with { Fields = merged };
+        var isSuperseded = newer.At > UnsubscribedAt && newer.Fields.ContainsKey("marketing");
+        var unsubscribed = isSuperseded || newer.UnsubscribedAt > UnsubscribedAt ? newer : this;
+        if (unsubscribed.UnsubscribedAt != default)
+        {
+            merged["marketing"] = "no";
+        }
+
+        return newer with { Fields = merged, UnsubscribedAt = unsubscribed.UnsubscribedAt };
     }
 
     /// <summary>An identify event.</summary>
     public PreparedEvent ToEvent(EventJson json, DateTimeOffset otherwise)
     {
         var lines = Fields.OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");
+        if (Fields.GetValueOrDefault("marketing") == "no")
+        {
+            // Otherwise a second withdrawal, after a grant, would be dropped as a duplicate of the first.
+            lines = lines.Append($"{At.UtcTicks} {UnsubscribedAt.UtcTicks}");
+        }
+
         var content = EventJson.HashOf(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
         return json.Write("identify", $"{Source}-{Id}-{content:x16}", At == default ? otherwise : At,
             new Actor { Customer = Id }, Write);
@@ -74,6 +98,11 @@ internal sealed record PersonFacts(string Id, DateTimeOffset At, string Source, 
                     json.WriteStartObject();
                     json.WriteString("purpose", field);
                     json.WriteBoolean("granted", value == "yes");
+                    if (UnsubscribedAt != default)
+                    {
+                        json.WriteString("at", UnsubscribedAt);
+                    }
+
                     json.WriteEndObject();
                     json.WriteEndArray();
                     break;

@@ -9,6 +9,9 @@ internal abstract class Table
     /// <summary>What messages call it.</summary>
     public required string Name { get; init; }
 
+    /// <summary>When its file was last written.</summary>
+    public DateTimeOffset ModifiedAt { get; set; }
+
     /// <summary>How it is written, for people: "UTF-8", "cp1252, semicolons".</summary>
     public abstract string Form { get; }
 

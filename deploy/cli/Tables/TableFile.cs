@@ -36,7 +36,13 @@ internal static class TableFile
     {
         try
         {
-            return Open(ByteSource.OfFile(path), encoding, archives: 0);
+            var tables = Open(ByteSource.OfFile(path), encoding, archives: 0);
+            foreach (var table in tables)
+            {
+                table.ModifiedAt = File.GetLastWriteTimeUtc(path);
+            }
+
+            return tables;
         }
         catch (InvalidDataException damaged)
         {
