@@ -37,7 +37,7 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         Assert.True(history.AddsUp);
         Assert.Contains(
             responses.Features!["features"].Rows(),
-            feature => $"{feature["name"]}".StartsWith("views", StringComparison.Ordinal)
+            feature => $"{feature["name"]}".StartsWith("customer_orders", StringComparison.Ordinal)
                 && (double?)feature["value"] > 0);
         Assert.Equal("personal", (string?)responses.Recommendations!["items"]![0]!["source"]);
         Assert.Equal(responses.Customer, (string?)responses.Profile!["customerId"]);
