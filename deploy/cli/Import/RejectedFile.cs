@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 
 namespace Ecom.Cli.Import;
@@ -12,7 +13,7 @@ internal static class RejectedFile
     private const string ReasonColumn = "rejected because";
 
     // Spreadsheets also split at semicolons or tabs, depending on their locale.
-    private static readonly char[] _quoted = [',', ';', '\t', '"', '\r', '\n'];
+    private static readonly SearchValues<char> _quoted = SearchValues.Create(",;\t\"\r\n");
 
     /// <summary>Writes a file for each table with rejected rows, and deletes what earlier imports left.</summary>
     /// <param name="history">What was read and sent.</param>
@@ -82,7 +83,7 @@ internal static class RejectedFile
     public static string Field(string text)
     {
         text = IsFormula(text) ? $"'{text}" : text;
-        return text.IndexOfAny(_quoted) < 0 ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+        return !text.ContainsAny(_quoted) ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }
 
     // "orders.csv.gz" is orders; a sheet or a file of an archive is named behind it.

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text;
 using Microsoft.AspNetCore.Http;
@@ -15,7 +16,7 @@ public static class CsvFile
     public const string Csv = "csv";
 
     // Spreadsheets also split at semicolons or tabs, depending on their locale.
-    private static readonly char[] _quoted = [',', ';', '\t', '"', '\r', '\n'];
+    private static readonly SearchValues<char> _quoted = SearchValues.Create(",;\t\"\r\n");
 
     /// <param name="name">Name of the file, without an ending.</param>
     /// <param name="rows">One line each.</param>
@@ -45,6 +46,6 @@ public static class CsvFile
 
         // A name that begins like a formula would be one.
         text = text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..] ? $"'{text}" : text;
-        return text.IndexOfAny(_quoted) < 0 ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+        return !text.ContainsAny(_quoted) ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }
 }
