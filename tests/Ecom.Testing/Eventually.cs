@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Xunit;
 
 namespace Ecom.Testing;
 
@@ -39,7 +38,7 @@ public static class Eventually
 
             if (watch.Elapsed > TimeSpan.FromSeconds(seconds) && reads >= seconds * ReadsPerSecond)
             {
-                Assert.Fail($"Not within {seconds} s. Last seen: {seen}");
+                Xunit.Assert.Fail($"Not within {seconds} s. Last seen: {seen}");
             }
 
             // Reads cost processor time, which whatever is awaited needs: the longer it takes, the fewer of them.
