@@ -72,5 +72,6 @@ public sealed class CustomerPagesTests(ConsoleFixture console, Backends backends
         var page = await PagesTests.ReadAsync(browser, saved.Headers.Location!.OriginalString["/v1".Length..]);
         Assert.Contains("href=\"/customers/ann\"", page, StringComparison.Ordinal);
         Assert.Contains("Too few to compare", page, StringComparison.Ordinal);
+        Assert.Contains("<td class=\"number\">0 GBP</td>", page, StringComparison.Ordinal);
     }
 }
