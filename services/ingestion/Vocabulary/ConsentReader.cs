@@ -118,7 +118,7 @@ internal sealed class ConsentReader(Envelope envelope)
 
         if (item.Lacks("purpose") && item.Lacks("granted"))
         {
-            return Purposes(item).Select(name => item.IsObject(name)
+            return Purposes(item, withNulls: true).Select(name => item.IsObject(name)
                 ? ReadEntry(item.Object(name), name)
                 : new Entry(name, ReadChoice(item, name) ?? false, item));
         }
@@ -205,8 +205,9 @@ internal sealed class ConsentReader(Envelope envelope)
         _ => null,
     };
 
-    private static IEnumerable<string> Purposes(Fields choices) =>
-        choices.Names().Where(name => name is not ("at" or "source")).Take(MaxEntries);
+    private static IEnumerable<string> Purposes(Fields choices, bool withNulls = false) =>
+        choices.Names(withNulls).Where(name => name is not ("purpose" or "granted" or "at" or "source"))
+            .Take(MaxEntries);
 
     private static IEnumerable<JsonElement> Items(Fields parent, string name) =>
         parent.Array(name)?.EnumerateArray().Take(MaxEntries) ?? [];

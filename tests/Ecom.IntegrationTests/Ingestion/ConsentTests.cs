@@ -40,6 +40,7 @@ public sealed class ConsentTests(IngestionFixture ingestion) : IClassFixture<Ing
 
     [Theory]
     [InlineData("identify", "'traits':{'consents':{'marketing':false}}")]
+    [InlineData("identify", "'traits':{'consents':{'marketing':null}}")]
     [InlineData("identify", "'traits':{'consent':{'Marketing':'no'}}")]
     [InlineData("identify", "'traits':{'consents':{'marketing':{'granted':false,'at':123456789}}}")]
     [InlineData("identify", "'traits':{'consents':{'purpose':'marketing','granted':0}}")]
