@@ -5,11 +5,30 @@ namespace Ecom.Lab.Bench.Faults;
 /// <summary>Poison must be parked, everything else must not.</summary>
 internal static class ParkedMessages
 {
+    private const int MaxPolls = 120;
+
     public static async Task CheckAsync(
         TrialSystem trial, int poison, Findings findings, CancellationToken cancellation)
     {
         var expected = poison * Subscribers.Of("ingestion")
             .Count(queue => queue.EndsWith("-order-placed", StringComparison.Ordinal));
+        var found = await CountAsync(trial, cancellation);
+
+        // Health shows a count that each service refreshes periodically, so it can lag behind.
+        for (var polls = 0; found != expected && polls < MaxPolls; polls++)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), cancellation);
+            found = await CountAsync(trial, cancellation);
+        }
+
+        findings.Add(
+            Findings.Parked,
+            Math.Abs(found - expected),
+            () => $"{found} messages are parked, of which {expected} are poison");
+    }
+
+    private static async Task<long> CountAsync(TrialSystem trial, CancellationToken cancellation)
+    {
         var found = 0L;
         foreach (var service in ServiceDefinition.All.Where(service => service.Name != "console"))
         {
@@ -20,9 +39,6 @@ internal static class ParkedMessages
                 .Sum(queue => queue.Value?["errors"]?.GetValue<long>() ?? 0);
         }
 
-        findings.Add(
-            Findings.Parked,
-            Math.Abs(found - expected),
-            () => $"{found} messages are parked, of which {expected} are poison");
+        return found;
     }
 }
