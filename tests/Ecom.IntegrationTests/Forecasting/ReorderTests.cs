@@ -32,7 +32,7 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
             first.Reason);
         var reader = Shop.Service.CreateClient("read");
         Assert.Contains(
-            $",{first.ProposalId},{first.Reason}",
+            $",{first.ProposalId},\"{first.Reason}\"",
             await reader.GetStringAsync("/v1/reorder-proposals?format=csv"),
             StringComparison.Ordinal);
 

@@ -33,7 +33,8 @@ public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFix
         var rules = await ReadAsync<RulesResponse>(_author, "/v1/rules");
         var ring = await ReadAsync<StoredRule[]>(_author, "/v1/rules/device_ring/versions");
 
-        Assert.True(DefaultRules.Make().Keys.ToHashSet().IsSubsetOf(rules.Rules.Select(rule => rule.Code)));
+        // The fixture disables the one rule that depends on the hour.
+        Assert.Equal(["dear_at_night"], DefaultRules.Make().Keys.Except(rules.Rules.Select(rule => rule.Code)));
         Assert.Equal(("active", "configuration", 1), (ring[0].State, ring[0].Author, ring.Length));
         Assert.Contains(rules.Features, feature => feature.Name == "card_country");
         var document = await ReadAsync<JsonElement>(_author, "/openapi/v1.json");
