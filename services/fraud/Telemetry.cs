@@ -4,7 +4,7 @@ using Ecom.Fraud.Rings;
 
 namespace Ecom.Fraud;
 
-/// <summary>Spans and metrics of this service; docs/telemetry.md lists them.</summary>
+/// <summary>Spans and metrics of this service; docs/reference/telemetry.md lists them.</summary>
 internal static class Telemetry
 {
     public static readonly ActivitySource Source = new("Ecom.Fraud");

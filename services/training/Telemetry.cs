@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 
 namespace Ecom.Training;
 
-/// <summary>Spans and metrics of training; each is listed in docs/telemetry.md.</summary>
+/// <summary>Spans and metrics of training; each is listed in docs/reference/telemetry.md.</summary>
 internal static class Telemetry
 {
     public const string Name = "Ecom.Training";

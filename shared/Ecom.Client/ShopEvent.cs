@@ -1,7 +1,7 @@
 namespace Ecom.Client;
 
 /// <summary>
-/// One event in Segment's format. The names and properties that the platform reads are in docs/cleaning.md.
+/// One event in Segment's format. The names and properties that the platform reads are in docs/reference/events.md.
 /// </summary>
 /// <remarks>
 /// The message id is made with the event: sending the same event again, after a time-out for example, counts once.

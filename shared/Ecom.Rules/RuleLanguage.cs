@@ -9,7 +9,7 @@ namespace Ecom.Rules;
 /// <summary>Rules over the features of one host: reads them, checks them, makes them ready to judge.</summary>
 /// <remarks>
 /// What a user writes never throws: what is wrong comes back as diagnostics with places. No rule runs code other than
-/// the functions of the language. docs/rules.md has types and what missing values mean.
+/// the functions of the language. docs/reference/rules.md has types and what missing values mean.
 /// </remarks>
 /// <param name="schema">The features that rules can name.</param>
 /// <param name="limits">How large and expensive a rule may be; by default <see cref="RuleLimits.Default"/>.</param>

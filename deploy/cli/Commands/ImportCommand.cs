@@ -25,7 +25,7 @@ internal static class ImportCommand
     private static readonly Option<bool> _yes = new("--yes") { Description = "Sends without asking." };
     private static readonly Option<string?> _map = new("--map")
     {
-        Description = "A file that says what the columns mean; see docs/importing.md.",
+        Description = "A file that says what the columns mean; see docs/connect/importing.md.",
     };
 
     private static readonly Option<string?> _saveMap = new("--save-map")

@@ -4,7 +4,7 @@ using Ecom.Cli.Infrastructure;
 namespace Ecom.Cli.Commands;
 
 /// <summary>
-/// <c>./ecom bench</c> and <c>./ecom evaluate</c>, for the list of commands: the script starts deploy/lab for them,
+/// <c>./ecom bench</c> and <c>./ecom evaluate</c>, for the list of commands: the script starts tests/Ecom.Lab for them,
 /// which needs what no shop runs.
 /// </summary>
 internal static class LabCommands

@@ -14,7 +14,7 @@ internal enum RecordKind
     Events,
 }
 
-/// <summary>What the columns of a file mean. docs/importing.md explains each part.</summary>
+/// <summary>What the columns of a file mean. docs/connect/importing.md explains each part.</summary>
 internal sealed record Mapping
 {
     public required string Name { get; init; }

@@ -100,6 +100,6 @@ internal static class Recognition
         return new SetupException(
             $"{table.Name}: its columns are those of no known export.{hint} It has: {named}. Known are "
             + $"{string.Join("; ", MappingFile.Presets.Select(mapping => mapping.Title))}. For any other file --map "
-            + "says what the columns mean: see docs/importing.md.");
+            + "says what the columns mean: see docs/connect/importing.md.");
     }
 }

@@ -7,7 +7,7 @@ namespace Ecom.Samples;
 
 /// <summary>
 /// A fraud team's consumer of the queue fraud-alerts: raw JSON and RabbitMQ.Client, nothing else. Copy it;
-/// docs/fraud-consumer.md explains it.
+/// docs/guides/fraud-consumer.md explains it.
 /// </summary>
 /// <param name="broker">amqp://user:password@host:port/vhost.</param>
 /// <param name="handle">What the team does with what is new.</param>

@@ -4,7 +4,7 @@ using static Ecom.Features.ShopEventKind;
 
 namespace Ecom.FeatureStore.Definitions;
 
-/// <summary>The features of every shop. docs/features.md lists them; a test compares.</summary>
+/// <summary>The features of every shop. docs/reference/features.md lists them; a test compares.</summary>
 internal static class ShopFeatures
 {
     private const string Recommendation = "recommendation";

@@ -74,7 +74,7 @@ internal sealed record EventAnswer(
 
 /// <summary>A known field that could not be read.</summary>
 /// <param name="Path">JSON path inside the event.</param>
-/// <param name="Reason">Why it was left out; docs/cleaning.md has the rules.</param>
+/// <param name="Reason">Why it was left out; docs/reference/events.md has the rules.</param>
 /// <param name="Detail">What helps to correct it; may be null.</param>
 internal sealed record IgnoredField(string Path, string Reason, string? Detail);
 

@@ -78,7 +78,7 @@ internal sealed record Envelope
         return null;
     }
 
-    // The one place that knows which of an event's times is meant: see "Time" in docs/cleaning.md.
+    // The one place that knows which of an event's times is meant: see "Time" in docs/reference/events.md.
     private static DateTimeOffset ReadTime(Fields root, Receipt receipt, bool backfill)
     {
         var original = root.Time("originalTimestamp");

@@ -1,6 +1,6 @@
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>The closed list of reasons for a rejected event or line; docs/cleaning.md has the rules.</summary>
+/// <summary>The closed list of reasons for a rejected event or line; docs/reference/events.md has the rules.</summary>
 internal static class Reasons
 {
     // The event as a whole.

@@ -4,7 +4,7 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Dates a <see cref="ConsentStatement"/>, by the rules in docs/consent.md.</summary>
+/// <summary>Dates a <see cref="ConsentStatement"/>, by the rules in docs/connect/consent.md.</summary>
 internal static partial class ConsentTime
 {
     private static readonly TimeSpan _maxZoneOffset = TimeSpan.FromHours(14);

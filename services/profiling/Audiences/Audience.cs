@@ -15,7 +15,7 @@ internal sealed record Audience
     /// <summary>What its members are written to for: only those who consented are in.</summary>
     public required string Purpose { get; init; }
 
-    /// <summary>In the language of docs/rules.md.</summary>
+    /// <summary>In the language of docs/reference/rules.md.</summary>
     public required string Condition { get; init; }
 
     /// <summary>Share of its members that is left alone, to compare the others with: 0 to 0.5.</summary>

@@ -129,7 +129,7 @@ public sealed class Inversion(Expression operand) : Expression
     public Expression Operand => operand;
 }
 
-/// <summary>One of the functions that docs/rules.md lists.</summary>
+/// <summary>One of the functions that docs/reference/rules.md lists.</summary>
 /// <param name="function">Its name.</param>
 /// <param name="arguments">What it is given.</param>
 public sealed class Call(string function, IReadOnlyList<Expression> arguments) : Expression

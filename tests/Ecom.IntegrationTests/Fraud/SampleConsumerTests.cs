@@ -15,7 +15,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>The sample of docs/fraud-consumer.md, as a team would run it.</summary>
+/// <summary>The sample of docs/guides/fraud-consumer.md, as a team would run it.</summary>
 public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     [Fact]

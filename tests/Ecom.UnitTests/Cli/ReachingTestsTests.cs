@@ -66,7 +66,7 @@ public sealed class ReachingTestsTests
     [InlineData("tests/Golden/order.json", "Shops.PageTests")]
     [InlineData("deploy/cli/Maps/shop.json", "Shops.CommandTests Shops.PageTests")]
     [InlineData("deploy/cli/Gone.cs", "Shops.CommandTests")]
-    [InlineData("docs/running.md", "")]
+    [InlineData("docs/operate/install.md", "")]
     public void A_change_reaches_the_tests_that_use_it_directly_or_through_others(string path, string expected) =>
         Assert.Equal(expected, string.Join(' ', _tests.Of([path])!));
 

@@ -3,14 +3,14 @@ using Ecom.Features;
 
 namespace Ecom.UnitTests.FeatureStore;
 
-/// <summary>docs/features.md lists every definition with what it says, and nothing else.</summary>
+/// <summary>docs/reference/features.md lists every definition with what it says, and nothing else.</summary>
 public sealed class FeaturesPageTests
 {
     private static readonly string[] _rows = [.. ShopFeatures.Set.Definitions.Select(RowOf)];
 
     [Fact]
     public void The_page_lists_every_definition_and_nothing_else() =>
-        Guard.Holds(Differences(Repository.Read("docs/features.md"), _rows));
+        Guard.Holds(Differences(Repository.Read("docs/reference/features.md"), _rows));
 
     [Fact]
     public void A_complete_page_passes() => Assert.Empty(Differences($"## List\n{string.Join('\n', _rows)}", _rows));
@@ -37,12 +37,12 @@ public sealed class FeaturesPageTests
             .Where(line => line.StartsWith("| `", StringComparison.Ordinal)).ToArray();
         foreach (var missing in rows.Except(listed))
         {
-            yield return $"docs/features.md lacks under \"## List\": {missing}";
+            yield return $"docs/reference/features.md lacks under \"## List\": {missing}";
         }
 
         foreach (var unknown in listed.Except(rows))
         {
-            yield return $"docs/features.md has a row that the code does not: {unknown}";
+            yield return $"docs/reference/features.md has a row that the code does not: {unknown}";
         }
     }
 

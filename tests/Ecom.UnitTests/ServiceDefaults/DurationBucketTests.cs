@@ -22,7 +22,7 @@ public sealed class DurationBucketTests
         var page = await client.GetStringAsync($"{app.Urls.First()}/metrics");
 
         Assert.Equal(
-            MarkdownTable.Names(Repository.Read("docs/telemetry.md"), "Metrics")
+            MarkdownTable.Names(Repository.Read("docs/reference/telemetry.md"), "Metrics")
                 .Where(name => name.Split('.')[^1] is "duration" or "lag").Order(),
             durations.Select(duration => duration.Name).Order());
         Assert.All(durations, duration =>

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace Ecom.UnitTests.Tidy;
 
 /// <summary>A name that operators see.</summary>
-/// <param name="Section">Heading of docs/telemetry.md that lists it.</param>
+/// <param name="Section">Heading of docs/reference/telemetry.md that lists it.</param>
 /// <param name="Name">The name; a part known only at run time is written <c>{}</c>.</param>
 /// <param name="At">Where the code makes it.</param>
 internal sealed record TelemetryName(string Section, string Name, string At);

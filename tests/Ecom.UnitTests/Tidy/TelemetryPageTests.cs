@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.UnitTests.Tidy;
 
-/// <summary>docs/telemetry.md lists every source, span and metric that the code makes, and nothing else.</summary>
+/// <summary>docs/reference/telemetry.md lists every source, span and metric that the code makes, and nothing else.</summary>
 public sealed partial class TelemetryPageTests
 {
     private const string Code = """
@@ -37,7 +37,7 @@ public sealed partial class TelemetryPageTests
     [Fact]
     public void The_page_lists_every_name_and_nothing_else() =>
         Guard.Holds(Differences(
-            Repository.Read("docs/telemetry.md"),
+            Repository.Read("docs/reference/telemetry.md"),
             [.. SourceFile.All.Where(file => !file.Path.StartsWith("tests/", StringComparison.Ordinal))]));
 
     [Fact]
@@ -79,13 +79,13 @@ public sealed partial class TelemetryPageTests
             var here = made.Where(name => name.Section == section).ToLookup(name => name.Name);
             foreach (var name in here.Where(name => !listed.Contains(name.Key)))
             {
-                yield return $"docs/telemetry.md: add under \"## {section}\" the line\n    {Row(section, name.Key)}\n"
+                yield return $"docs/reference/telemetry.md: add under \"## {section}\" the line\n    {Row(section, name.Key)}\n"
                     + $"    (it is made at {name.First().At})";
             }
 
             foreach (var name in listed.Where(name => !here.Contains(name)))
             {
-                yield return $"docs/telemetry.md: `{name}` under \"## {section}\" is made nowhere: take the line out.";
+                yield return $"docs/reference/telemetry.md: `{name}` under \"## {section}\" is made nowhere: take the line out.";
             }
         }
     }
