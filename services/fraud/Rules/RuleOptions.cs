@@ -6,7 +6,7 @@ internal sealed record RuleOptions
     /// <summary>Whether it is used. Default true.</summary>
     public bool Enabled { get; set; } = true;
 
-    /// <summary>The condition, in the language of docs/reference/rules.md; <c>GET /v1/rules</c> lists the features.</summary>
+    /// <summary>The condition, in the rule language. <c>GET /v1/rules</c> lists the features it may use.</summary>
     public string When { get; set; } = "";
 
     /// <summary>How much suspicion it adds, from 0 to 1: the score is 1 − ∏(1 − weight).</summary>

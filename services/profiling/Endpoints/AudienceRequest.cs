@@ -13,7 +13,7 @@ internal sealed record AudienceRequest
     /// <summary>What its members are written to for; only those who consented are in.</summary>
     public string? Purpose { get; init; }
 
-    /// <summary>In the language of docs/reference/rules.md, over the fields of <c>GET /v1/audiences/fields</c>.</summary>
+    /// <summary>A condition in the rule language, over the fields of <c>GET /v1/audiences/fields</c>.</summary>
     public string? Condition { get; init; }
 
     /// <summary>

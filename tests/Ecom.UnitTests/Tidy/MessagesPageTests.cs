@@ -5,11 +5,13 @@ namespace Ecom.UnitTests.Tidy;
 /// <summary>docs/reference/messages.md lists every message of the contracts, and nothing else.</summary>
 public sealed class MessagesPageTests
 {
+    private const string Page = "docs/reference/messages.md";
+
     private static readonly string[] _messages = ["Orders.OrderPlaced", "Models.TrainModel"];
 
     [Fact]
     public void The_page_lists_every_message_and_nothing_else() =>
-        Guard.Holds(Differences(Repository.Read("docs/reference/messages.md"), [.. Messages.All.Select(Messages.NameOf)]));
+        Guard.Holds(Differences(Repository.Read(Page), [.. Messages.All.Select(Messages.NameOf)]));
 
     [Fact]
     public void A_complete_page_passes() =>
@@ -35,13 +37,13 @@ public sealed class MessagesPageTests
         var listed = MarkdownTable.Names(page, "Messages");
         foreach (var missing in messages.Except(listed))
         {
-            yield return $"docs/reference/messages.md lacks a row under \"## Messages\": | `{missing}` | publisher | consumers "
+            yield return $"{Page} lacks a row under \"## Messages\": | `{missing}` | publisher | consumers "
                 + "| when | key fields | counts once by |";
         }
 
         foreach (var unknown in listed.Except(messages))
         {
-            yield return $"docs/reference/messages.md lists {unknown}, which the contracts do not have: take the row out.";
+            yield return $"{Page} lists {unknown}, which the contracts do not have: take the row out.";
         }
     }
 }
