@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Tidy;
 /// <summary>The telemetry reference lists every source, span and metric that the code emits, and no more.</summary>
 public sealed partial class TelemetryPageTests
 {
-    private const string Page = "docs/reference/telemetry.md";
+    private const string PagePath = "docs/reference/telemetry.md";
 
     private const string Code = """
         static class Telemetry
@@ -39,7 +39,7 @@ public sealed partial class TelemetryPageTests
     [Fact]
     public void The_page_lists_every_name_and_nothing_else() =>
         Guard.Holds(Differences(
-            Repository.Read(Page),
+            Repository.Read(PagePath),
             [.. SourceFile.All.Where(file => !file.Path.StartsWith("tests/", StringComparison.Ordinal))]));
 
     [Fact]
@@ -81,13 +81,13 @@ public sealed partial class TelemetryPageTests
             var here = made.Where(name => name.Section == section).ToLookup(name => name.Name);
             foreach (var name in here.Where(name => !listed.Contains(name.Key)))
             {
-                yield return $"{Page}: add under \"## {section}\" the line\n    {Row(section, name.Key)}\n"
+                yield return $"{PagePath}: add under \"## {section}\" the line\n    {Row(section, name.Key)}\n"
                     + $"    (it is made at {name.First().At})";
             }
 
             foreach (var name in listed.Where(name => !here.Contains(name)))
             {
-                yield return $"{Page}: `{name}` under \"## {section}\" is made nowhere: take the line out.";
+                yield return $"{PagePath}: `{name}` under \"## {section}\" is made nowhere: take the line out.";
             }
         }
     }
