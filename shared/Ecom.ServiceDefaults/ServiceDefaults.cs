@@ -2,7 +2,6 @@ using Ecom.ServiceDefaults.Health;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.ServiceDefaults.Keys;
-using Ecom.ServiceDefaults.Messaging.Failures;
 using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -78,9 +77,9 @@ public static class ServiceDefaults
         app.MapPrometheusScrapingEndpoint("/metrics").AllowAnonymous();
         app.MapOpenApi().AllowAnonymous();
         app.MapScalarApiReference("/docs", reference => reference.DisableDefaultFonts()).AllowAnonymous();
-        if (app.Services.GetService<ParkedMessages>() is not null)
+        foreach (var endpoints in app.Services.GetServices<DefaultEndpoints>())
         {
-            app.MapErrors();
+            endpoints.Map(app);
         }
 
         return app;

@@ -1,4 +1,3 @@
-using Ecom.ServiceDefaults.Jobs;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 
@@ -10,10 +9,9 @@ internal sealed class JobCheck(IEnumerable<IHostedService> work) : IHealthCheck
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        var troubles = work.Select(one => (one as Follower)?.Trouble ?? (one as LeasedJob)?.Trouble)
-            .OfType<string>().ToArray();
-        return Task.FromResult(troubles.Length == 0
+        var failures = work.OfType<IMonitoredJob>().Select(job => job.Trouble).OfType<string>().ToArray();
+        return Task.FromResult(failures.Length == 0
             ? HealthCheckResult.Healthy()
-            : HealthCheckResult.Degraded($"{string.Join(' ', troubles)} The service's log says why."));
+            : HealthCheckResult.Degraded($"{string.Join(' ', failures)} The service's log says why."));
     }
 }

@@ -3,27 +3,22 @@ using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
-using Npgsql;
 
 namespace Ecom.ServiceDefaults.Http;
 
 /// <summary>Says what of a request could not be read, in place of a bare 400.</summary>
-internal sealed partial class UnreadableRequest(IProblemDetailsService problems) : IExceptionHandler
+public sealed partial class UnreadableRequest(IProblemDetailsService problems) : IExceptionHandler
 {
     public async ValueTask<bool> TryHandleAsync(
-        HttpContext httpContext, Exception exception, CancellationToken cancellationToken)
-    {
-        // PostgreSQL keeps every character but one.
-        var unreadable = exception is PostgresException { SqlState: PostgresErrorCodes.CharacterNotInRepertoire }
-            ? new BadHttpRequestException("Text must not contain the character NUL.")
-            : exception as BadHttpRequestException;
-        if (unreadable is null)
-        {
-            return false;
-        }
+        HttpContext httpContext, Exception exception, CancellationToken cancellationToken) =>
+        exception is BadHttpRequestException unreadable && await TryWriteAsync(problems, httpContext, unreadable);
 
+    /// <summary>Writes the response that rejects an unreadable request.</summary>
+    public static ValueTask<bool> TryWriteAsync(
+        IProblemDetailsService problems, HttpContext httpContext, BadHttpRequestException unreadable)
+    {
         httpContext.Response.StatusCode = unreadable.StatusCode;
-        return await problems.TryWriteAsync(new ProblemDetailsContext
+        return problems.TryWriteAsync(new ProblemDetailsContext
         {
             HttpContext = httpContext,
             ProblemDetails = new ProblemDetails

@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.Health;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -10,7 +11,8 @@ namespace Ecom.ServiceDefaults.Jobs;
 /// <param name="what">What is followed, for the log: "the catalogue".</param>
 /// <param name="interval">Time between reads; the first is at once.</param>
 /// <param name="logger">Where a failed read is logged.</param>
-public abstract partial class Follower(string what, TimeSpan interval, ILogger logger) : BackgroundService
+public abstract partial class Follower(string what, TimeSpan interval, ILogger logger)
+    : BackgroundService, IMonitoredJob
 {
     private static readonly TimeSpan _longestFirstRead = TimeSpan.FromSeconds(10);
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
+using Ecom.ServiceDefaults.Health;
 using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -17,7 +18,7 @@ namespace Ecom.ServiceDefaults.Jobs;
 /// <param name="leases">The service's leases.</param>
 /// <param name="logger">Where failures are logged.</param>
 public abstract partial class LeasedJob(string name, TimeSpan interval, Leases leases, ILogger logger)
-    : BackgroundService
+    : BackgroundService, IMonitoredJob
 {
     /// <summary>How long the job of a replica that died waits for another one, at most.</summary>
     internal static readonly TimeSpan LeaseDuration = TimeSpan.FromSeconds(15);
@@ -41,7 +42,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
 
     /// <summary>A sentence that names the job, without the cause; null if its last look here did not fail.</summary>
     /// <remarks>A look may last for months: one that has lasted a while counts as working.</remarks>
-    internal string? Trouble =>
+    public string? Trouble =>
         _outage.IsOngoing && !(_look?.Elapsed > RetryAfter) ? $"Job {name} failed." : null;
 
     /// <summary>

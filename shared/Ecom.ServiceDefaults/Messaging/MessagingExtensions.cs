@@ -1,4 +1,5 @@
 using System.Reflection;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Messaging.Bundles;
 using Ecom.ServiceDefaults.Messaging.Failures;
 using MassTransit;
@@ -37,6 +38,8 @@ public static class MessagingExtensions
             host.WaitUntilStarted = false;
             host.StopTimeout = TimeSpan.FromSeconds(10);
         });
+        builder.Services.AddSingleton(new DefaultEndpoints(app => app.MapErrors()));
+        builder.Services.AddSingleton<Outbox>();
         builder.Services.AddSingleton<Broker>();
         builder.Services.AddSingleton<BrokerWait>();
         builder.Services.AddSingleton<HeldMessages>();

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Reflection;
 using Dapper;
 using Ecom.ServiceDefaults.Jobs;
-using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Privacy;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
@@ -45,7 +44,7 @@ public static class PostgresExtensions
         builder.Services.AddSingleton(services => new PersonalData(
             Convert.FromBase64String(services.GetRequiredService<IOptions<PrivacyOptions>>().Value.HashKey)));
         builder.Services.AddSingleton<ErasedIds>();
-        builder.Services.AddSingleton<Outbox>();
+        builder.Services.AddExceptionHandler<StorageExceptionHandler>();
         builder.Services.AddSingleton<Leases>();
         builder.Services.AddOptions<RetentionOptions>()
             .BindConfiguration(RetentionOptions.Section).ValidateDataAnnotations().ValidateOnStart();

@@ -6,7 +6,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
-using Npgsql;
 using OpenTelemetry;
 using OpenTelemetry.Logs;
 using OpenTelemetry.Metrics;
@@ -53,9 +52,8 @@ internal static class TelemetryExtensions
                 .SetSampler(new ParentBasedSampler(options.SampleRatio is { } share
                     ? new TraceIdRatioBasedSampler(share)
                     : new NewTraces(TimeProvider.System)))
-                .AddSource("Ecom.*", "MassTransit")
+                .AddSource("Ecom.*", "MassTransit", "Npgsql")
                 .AddInstrumentation<LateRequests>()
-                .AddNpgsql()
                 .AddAspNetCoreInstrumentation(web => web.Filter = IsBusiness)
                 .AddHttpClientInstrumentation(http => http.FilterHttpRequestMessage = request => !IsExport(request)))
             .WithMetrics(metrics => metrics

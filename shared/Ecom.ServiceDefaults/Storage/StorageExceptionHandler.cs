@@ -1,0 +1,33 @@
+using Ecom.ServiceDefaults.Http;
+using Microsoft.AspNetCore.Diagnostics;
+using Microsoft.AspNetCore.Http;
+using Npgsql;
+using StackExchange.Redis;
+
+namespace Ecom.ServiceDefaults.Storage;
+
+/// <summary>Responds with 503 when PostgreSQL or Redis is unavailable, and 400 for text they cannot store.</summary>
+internal sealed class StorageExceptionHandler(IProblemDetailsService problems, NpgsqlDataSource database)
+    : IExceptionHandler
+{
+    public async ValueTask<bool> TryHandleAsync(
+        HttpContext httpContext, Exception exception, CancellationToken cancellationToken)
+    {
+        if (exception is PostgresException { SqlState: PostgresErrorCodes.CharacterNotInRepertoire })
+        {
+            return await UnreadableRequest.TryWriteAsync(
+                problems, httpContext, new BadHttpRequestException("Text must not contain the character NUL."));
+        }
+
+        if (PostgresFault.IsReadOnly(exception))
+        {
+            // A session stays read-only until it ends, so the next request needs a new one.
+            database.Clear();
+        }
+
+        var title = exception is RedisException or RedisTimeoutException
+            ? "Redis cannot be reached"
+            : PostgresFault.Describe(exception);
+        return title is not null && await UnavailableDependency.TryWriteAsync(problems, httpContext, exception, title);
+    }
+}
