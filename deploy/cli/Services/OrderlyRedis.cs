@@ -13,40 +13,16 @@ namespace Ecom.Cli.Services;
 /// <param name="configuration">StackExchange.Redis configuration of the instance's own server.</param>
 internal sealed class OrderlyRedis(string configuration)
 {
-    private const string Run = "local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)') ";
-
-    // A marker is "id", or "id life run": see the services' RedisEpoch. A closed one has "-" for the run.
-    private const string Close = Run + """
-        for _, key in ipairs(KEYS) do
-            local id, life, continued = string.match(redis.call('GET', key) or '', '^(%x+) ?(%x*) ?(%S*)$')
-            if id then
-                redis.call('SET', key, id .. ' ' .. (continued == run and life or run) .. ' -')
-            end
-        end
-        """;
-
-    private const string Open = Run + """
-        for _, key in ipairs(KEYS) do
-            local closed = string.match(redis.call('GET', key) or '', '^(%x+ %x+ )-$')
-            if closed then
-                redis.call('SET', key, closed .. run)
-            end
-        end
-        """;
-
-    private static readonly RedisKey[] _markers =
-        [.. ServiceDefinition.All.Select(service => (RedisKey)$"{service.Name}:marker")];
-
     /// <summary>Call it when no service runs any more, right before the server is stopped.</summary>
     /// <returns>False if the server does not answer or cannot write: its next start counts as a loss.</returns>
-    public Task<bool> TryCloseAsync() => TryRunAsync(Close);
+    public Task<bool> TryCloseAsync() => TryUpdateMarkersAsync((marker, run) => marker.Close(run));
 
     /// <summary>Call it when the server has started, before any service does.</summary>
     /// <returns>False if the server does not answer or cannot write: this start counts as a loss.</returns>
-    public Task<bool> TryOpenAsync() => TryRunAsync(Open);
+    public Task<bool> TryOpenAsync() => TryUpdateMarkersAsync((marker, run) => marker.Open(run));
 
     // On disk before anything that follows: else a crash would leave a closed marker that is no longer true.
-    private async Task<bool> TryRunAsync(string script)
+    private async Task<bool> TryUpdateMarkersAsync(Func<RedisMarker, string, RedisMarker> update)
     {
         try
         {
@@ -55,18 +31,35 @@ internal sealed class OrderlyRedis(string configuration)
             await server.ConfigSetAsync("appendfsync", "always");
             try
             {
-                await redis.GetDatabase().ScriptEvaluateAsync(script, _markers);
+                var results = await Task.WhenAll(ServiceDefinition.All.Select(
+                    service => TryUpdateAsync(redis.GetDatabase(), RedisMarker.GetKey(service.Name), update)));
+                return results.All(isUpdated => isUpdated);
             }
             finally
             {
                 await server.ConfigSetAsync("appendfsync", "everysec");
             }
-
-            return true;
         }
         catch (Exception failure) when (failure is RedisException or TimeoutException)
         {
             return false;
         }
+    }
+
+    private static async Task<bool> TryUpdateAsync(
+        IDatabase database, RedisKey key, Func<RedisMarker, string, RedisMarker> update)
+    {
+        var found = (RedisValue[]?)await database.ScriptEvaluateAsync(RedisMarker.ReadScript, [key]);
+        if (found is not [var run, { IsNull: false } stored])
+        {
+            // The service does not use Redis, or has not started yet.
+            return true;
+        }
+
+        var marker = RedisMarker.Parse(stored.ToString());
+        var updated = update(marker, run.ToString());
+        return updated == marker
+            || (bool)await database.ScriptEvaluateAsync(
+                RedisMarker.SetIfUnchangedScript, [key, key], [run, stored, updated.ToString()]);
     }
 }

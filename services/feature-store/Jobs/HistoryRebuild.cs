@@ -19,7 +19,7 @@ internal sealed partial class HistoryRebuild(
     EventHistory history,
     GenerationWriter writer,
     LogFills fills,
-    Positions positions,
+    GenerationCheckpoints checkpoints,
     RebuildPace pace,
     TimeProvider clock,
     Leases leases,
@@ -34,7 +34,7 @@ internal sealed partial class HistoryRebuild(
     {
         // Whoever wrote to the life before has committed by then, or never will.
         await history.AwaitWritersAsync(cancellation);
-        return await positions.FindAsync(lost, epoch, cancellation) is { } position
+        return await checkpoints.BeginRepairAsync(lost, epoch, cancellation) is { } position
             ? await PutInAsync(
                 lost, history.MessagesSinceAsync(position, cancellation), (_, _) => Task.FromResult(true), cancellation)
             : null;

@@ -24,7 +24,7 @@ internal sealed class StateRebuild(
     PaymentLedger ledger,
     GenerationWriter generation,
     FeatureWriter writer,
-    Positions positions,
+    GenerationCheckpoints checkpoints,
     RecentChanges recent,
     IServiceProvider services,
     RebuildPace pace,
@@ -40,7 +40,7 @@ internal sealed class StateRebuild(
     {
         // Whoever counted in the life before has noted it by then, or left a payment to the count job.
         await generation.AwaitWritersAsync(cancellation);
-        return await positions.FindAsync(lost, epoch, cancellation) is { } position
+        return await checkpoints.BeginRepairAsync(lost, epoch, cancellation) is { } position
             ? await recent.RepeatAsync(online.InGeneration(lost.Number), position, cancellation)
             : null;
     }

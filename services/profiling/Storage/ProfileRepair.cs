@@ -1,21 +1,26 @@
+using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// Keeps a position in Redis next to the profiles. After a crash of Redis it marks the customers who were written
-/// since, or all of them if no position came back.
+/// Saves checkpoints of the profiles in Redis. After a Redis crash it marks the customers written since the last
+/// checkpoint as changed, or all customers if there is no valid checkpoint.
 /// </summary>
 internal sealed partial class ProfileRepair(
-    NpgsqlDataSource database, RedisEpoch epochs, Erasure erasure, TimeProvider clock, ILogger<ProfileRepair> logger)
+    NpgsqlDataSource database,
+    RedisEpoch epochs,
+    CheckpointStore checkpoints,
+    Erasure erasure,
+    TimeProvider clock,
+    ILogger<ProfileRepair> logger)
 {
     private const string Key = "profiling:position";
     private static readonly TimeSpan _interval = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan _lifetime = TimeSpan.FromDays(3);
 
     private string? _epoch;
-    private long _notedAt;
+    private long _savedAt;
     private bool _isRefilling;
 
     /// <summary>Only for the job that writes profiles, while none of its writes is under way.</summary>
@@ -23,24 +28,26 @@ internal sealed partial class ProfileRepair(
     public async Task<bool> FollowAsync(CancellationToken cancellation)
     {
         if (await epochs.TryReadAsync() is not { } epoch
-            || (epoch == _epoch && clock.GetElapsedTime(_notedAt) < _interval))
+            || (epoch == _epoch && clock.GetElapsedTime(_savedAt) < _interval))
         {
             return false;
         }
 
-        (var whole, _isRefilling) = await database.QuerySingleAsync<(string?, bool)>(
+        (var dataEpoch, _isRefilling) = await database.QuerySingleAsync<(string?, bool)>(
             "select redis_epoch, refill_expected is not null from audience_clock", null, cancellation);
-        if (whole != epoch)
+        var status = await checkpoints.GetStatusAsync(Key, dataEpoch, epoch);
+        var isLost = status.State != CheckpointState.Current;
+        if (isLost)
         {
             // Before the new epoch is stored, so that a failure here is tried again.
             await erasure.EraseAgainAsync(cancellation);
-            await MarkAsync(await FindPositionAsync(whole, cancellation), epoch, cancellation);
+            await MarkAsync(await FindPositionAsync(status, cancellation), epoch, cancellation);
         }
 
         var position = await database.ExecuteScalarAsync<long>("select nextval('positions')", null, cancellation);
-        await epochs.TryNoteAsync(Key, position, _lifetime, epoch);
-        (_epoch, _notedAt) = (epoch, clock.GetTimestamp());
-        return whole != epoch;
+        await checkpoints.TrySaveAsync(Key, position, epoch);
+        (_epoch, _savedAt) = (epoch, clock.GetTimestamp());
+        return isLost;
     }
 
     /// <summary>Counts profiles as written, if any are missing.</summary>
@@ -59,12 +66,12 @@ internal sealed partial class ProfileRepair(
         }
     }
 
-    // One that is ahead of the database is of no use: the database was restored.
-    private async Task<long?> FindPositionAsync(string? whole, CancellationToken cancellation) =>
-        await epochs.FindNotedAsync(Key) is var (position, epoch)
-        && epoch == whole
-        && position <= await database.ExecuteScalarAsync<long>("select last_value from positions", null, cancellation)
-            ? position
+    // A checkpoint that is ahead of the database is useless, because the database was restored from a backup.
+    private async Task<long?> FindPositionAsync(CheckpointStatus status, CancellationToken cancellation) =>
+        status.State == CheckpointState.Behind
+        && status.MaxPosition
+            <= await database.ExecuteScalarAsync<long>("select last_value from positions", null, cancellation)
+            ? status.Position
             : null;
 
     private async Task MarkAsync(long? position, string epoch, CancellationToken cancellation)

@@ -1,16 +1,17 @@
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Storage;
-using Ecom.ServiceDefaults.Storage;
+using Ecom.ServiceDefaults.Online;
+using Generation = Ecom.Recommendation.Storage.Generation;
 
 namespace Ecom.Recommendation.Jobs;
 
 /// <summary>
-/// Keeps a position in Redis next to the served lists, and after a crash of Redis makes again only what was
-/// written since. For whoever holds the lease of <see cref="RefreshJob"/>.
+/// Saves checkpoints of the served lists, and after a Redis crash recomputes only the lists written since the last one.
+/// The caller must hold the lease of <see cref="RefreshJob"/>.
 /// </summary>
 internal sealed partial class ListRepair(
     RecentWrites recent,
-    RedisEpoch epochs,
+    CheckpointStore checkpoints,
     GenerationStore generations,
     ImportedVisitors imported,
     Reactions reactions,
@@ -20,41 +21,54 @@ internal sealed partial class ListRepair(
 {
     private const int BatchSize = 500;
     private static readonly TimeSpan _interval = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan _lifetime = TimeSpan.FromDays(3);
 
-    private (long? Generation, string Epoch, long At)? _noted;
+    private (long? Generation, string Epoch, long At)? _saved;
 
-    /// <summary>Notes a new position, if one is due.</summary>
-    /// <param name="whole">The served generation, of which nothing is lost; null if none is served.</param>
-    /// <param name="epoch">The epoch of Redis in which that was found.</param>
-    /// <param name="cancellation">Ends it.</param>
-    public async Task KeepPositionAsync(Generation? whole, string epoch, CancellationToken cancellation)
+    /// <summary>Saves a checkpoint if the lists are current, or repairs them if they are behind.</summary>
+    /// <param name="served">The served generation; null if there is none.</param>
+    /// <param name="epoch">The current epoch of Redis.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <returns>False if all lists must be rebuilt.</returns>
+    public async Task<bool> TryRecoverAsync(Generation? served, string epoch, CancellationToken cancellation)
     {
-        if (_noted is { } noted
-            && (noted.Generation, noted.Epoch) == (whole?.Number, epoch)
-            && clock.GetElapsedTime(noted.At) < _interval)
+        if (served is not null
+            && await checkpoints.GetStatusAsync(GetKey(served), CompactList.FindRedisEpoch(served.Epoch), epoch)
+                is { State: not CheckpointState.Current } status)
+        {
+            return status.State == CheckpointState.Behind
+                && await TryReplayAsync(served, status.Position, epoch, cancellation);
+        }
+
+        await SaveCheckpointAsync(served, epoch, cancellation);
+        return true;
+    }
+
+    private async Task SaveCheckpointAsync(Generation? served, string epoch, CancellationToken cancellation)
+    {
+        if (_saved is { } saved
+            && (saved.Generation, saved.Epoch) == (served?.Number, epoch)
+            && clock.GetElapsedTime(saved.At) < _interval)
         {
             return;
         }
 
+        // Also without a generation, because adding a position deletes old rows.
         var position = await recent.AddPositionAsync(cancellation);
-        if (whole is null || await epochs.TryNoteAsync(KeyOf(whole), position, _lifetime, epoch))
+        if (served is null || await checkpoints.TrySaveAsync(GetKey(served), position, epoch))
         {
-            _noted = (whole?.Number, epoch, clock.GetTimestamp());
+            _saved = (served?.Number, epoch, clock.GetTimestamp());
         }
     }
 
-    /// <summary>Makes a generation whole in a new epoch of Redis, as soon as this replica has its model.</summary>
-    /// <returns>False if too much may be missing: all lists must be made again.</returns>
-    public async Task<bool> TryAsync(Generation lost, string epoch, CancellationToken cancellation)
+    private async Task<bool> TryReplayAsync(
+        Generation lost, long position, string epoch, CancellationToken cancellation)
     {
-        if (await epochs.FindNotedAsync(KeyOf(lost)) is not { } noted
-            || CompactList.InEpoch(noted.Epoch) != lost.Epoch
-            || await recent.ReadSinceAsync(noted.Number, cancellation) is not { } written)
+        if (await recent.ReadSinceAsync(position, cancellation) is not { } written)
         {
             return false;
         }
 
+        // Until this replica has loaded the model, the repair is left to a later run.
         if (model.Served?.Generation.Number == lost.Number)
         {
             var visitors = written.ToLookup(write => write.Imported, write => write.Visitor);
@@ -67,14 +81,14 @@ internal sealed partial class ListRepair(
             await generations.MarkWholeAsync(lost.Number, CompactList.InEpoch(epoch), cancellation);
             LogRepaired(lost.Number, written.Count);
 
-            // At once: until then another crash would cost all lists.
-            await KeepPositionAsync(lost, epoch, cancellation);
+            // Without a checkpoint of the new epoch, another crash would require a full rebuild.
+            await SaveCheckpointAsync(lost, epoch, cancellation);
         }
 
         return true;
     }
 
-    private static string KeyOf(Generation generation) => $"recommendation:position:{generation.Number}";
+    private static string GetKey(Generation generation) => $"recommendation:position:{generation.Number}";
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "Redis restarted: generation {Generation} is whole again after {Visitors} visitors were made again")]

@@ -43,15 +43,7 @@ internal sealed partial class RefreshJob(
         await DropOldAsync(cancellation);
         var epoch = CompactList.InEpoch(ofRedis);
         var current = await generations.ReadCurrentAsync(cancellation);
-        var isLost = current is not null && current.Epoch != epoch;
-        if (!isLost)
-        {
-            await repair.KeepPositionAsync(current, ofRedis, cancellation);
-        }
-        else if (await repair.TryAsync(current!, ofRedis, cancellation))
-        {
-            isLost = false;
-        }
+        var isLost = !await repair.TryRecoverAsync(current, ofRedis, cancellation);
 
         // Without a generation nothing tells whether Redis has gone back.
         if ((isLost || current is null) && ofRedis != _erasedIn)

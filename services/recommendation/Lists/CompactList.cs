@@ -52,6 +52,13 @@ internal readonly ref struct CompactList
     /// </summary>
     public static string InEpoch(string epoch) => $"{epoch}#{Version}.{Making}";
 
+    /// <summary>Reverses <see cref="InEpoch"/>; returns null for lists of another format.</summary>
+    public static string? FindRedisEpoch(string? listEpoch)
+    {
+        var suffix = InEpoch("");
+        return listEpoch?.EndsWith(suffix, StringComparison.Ordinal) == true ? listEpoch[..^suffix.Length] : null;
+    }
+
     /// <summary>Tells what the list was made from: see <see cref="Storage.VisitorStore"/>.</summary>
     public long Ticket { get; }
 

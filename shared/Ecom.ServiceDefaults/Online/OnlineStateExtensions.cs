@@ -25,12 +25,17 @@ public static class OnlineStateExtensions
             services => ActivatorUtilities.CreateInstance<GenerationWatch>(services, definitions(services)));
         builder.Services.AddHostedService(services => services.GetRequiredService<GenerationWatch>());
         builder.Services.AddHostedService<GenerationDropJob>();
-        builder.Services.AddHosted<Positions>();
+        builder.Services.AddSingleton<CheckpointStore>();
+        builder.Services.AddHosted<GenerationCheckpoints>();
         return builder;
     }
 
-    /// <summary>Adds a <see cref="RefillCheck"/>, for a service that repairs its state in Redis by itself.</summary>
+    /// <summary>
+    /// Adds a <see cref="RefillCheck"/> and a <see cref="CheckpointStore"/>, for a service that repairs its state in
+    /// Redis by itself.
+    /// </summary>
     public static void AddRefillCheck(this WebApplicationBuilder builder, string unit) => builder.Services
+        .AddSingleton<CheckpointStore>()
         .AddSingleton(services => new RefillCheck(unit, services.GetRequiredService<TimeProvider>()))
         .AddHealthChecks().AddCheck<RefillCheck>("rebuild", tags: ["ready"]);
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using StackExchange.Redis;
 
 namespace Ecom.ServiceDefaults.Storage;
@@ -11,8 +10,7 @@ namespace Ecom.ServiceDefaults.Storage;
 /// the data were deleted; and it never comes back after a loss. In a cluster it also names how the slots are divided,
 /// and there is none while a slot has no primary that answers.
 /// <para>
-/// Whoever stops a server in order, after its last writer, may say so in the marker: "id life run" means that this run
-/// has all that the earlier life had, and continues under its name.
+/// An orderly restart keeps the epoch: see <see cref="RedisMarker"/>.
 /// </para>
 /// </remarks>
 /// <param name="redis">Redis.</param>
@@ -26,9 +24,6 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
             and string.match(redis.call('CLUSTER', 'NODES'), ' myself,%S+ %S+ %S+ %S+ %S+ %S+ ?([^\n]*)')
         return { string.match(server, 'run_id:(%x+)'), slots or false }
         """;
-
-    private const string RunIdAndMarker =
-        "return { string.match(redis.call('INFO', 'server'), 'run_id:(%x+)'), redis.call('GET', KEYS[1]) }";
 
     // Where the markers lay last: they are asked for in the same round trip that tells where they lie now.
     private volatile string[] _suffixes = [];
@@ -48,12 +43,12 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
     {
         ArgumentNullException.ThrowIfNull(batch);
         return _suffixes is [""]
-            ? AskAsync(batch.ScriptEvaluateAsync(RunIdAndMarker, [MarkerKey("")]))
+            ? AskAsync(batch.ScriptEvaluateAsync(RedisMarker.ReadScript, [MarkerKey("")]))
             : Task.FromResult<string?>(null);
 
         static async Task<string?> AskAsync(Task<RedisResult> asked) =>
             (RedisValue[]?)await asked is [{ IsNull: false } run, { IsNull: false } marker]
-                ? Name([(run.ToString(), marker.ToString())])
+                ? EpochId.Create([(run.ToString(), RedisMarker.Parse(marker.ToString()))], slotLayout: null).ToString()
                 : null;
     }
 
@@ -64,40 +59,6 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
     /// <exception cref="RedisException">Redis, or a primary of its cluster, cannot be reached.</exception>
     public async Task<IEnumerable<IServer>> FindServersAsync() =>
         (await ReadPrimariesAsync()).Primaries.Select(primary => primary.Server);
-
-    /// <summary>Notes a number on each primary, behind all that was written to it in this epoch.</summary>
-    /// <param name="key">A key of the service, without a hash tag.</param>
-    /// <param name="number">The number.</param>
-    /// <param name="lifetime">How long it stays.</param>
-    /// <param name="epoch">The epoch; in another one nothing is noted.</param>
-    /// <returns>Whether all primaries took it.</returns>
-    public async Task<bool> TryNoteAsync(string key, long number, TimeSpan lifetime, string epoch) =>
-        await TryReadPrimariesAsync() is { IsSettled: true } now
-        && now.Epoch == epoch
-        && (await Task.WhenAll(now.Primaries.Select(primary =>
-            primary.NoteAsync(key + primary.Suffix, number, lifetime, epoch)))).All(isNoted => isNoted);
-
-    /// <summary>
-    /// The smallest number of <see cref="TryNoteAsync"/> on any primary, and its epoch: Redis has all that was written
-    /// in that epoch before the number.
-    /// </summary>
-    /// <returns>Null if a primary has none, or one of another epoch, or if slots were moved since.</returns>
-    /// <exception cref="RedisException">Redis, or a primary of its cluster, cannot be reached.</exception>
-    public async Task<(long Number, string Epoch)?> FindNotedAsync(string key)
-    {
-        var now = await ReadPrimariesAsync();
-        var values = await Task.WhenAll(
-            now.Primaries.Select(primary => redis.GetDatabase().StringGetAsync(key + primary.Suffix)));
-        var noted = Array.ConvertAll(values, value => value.ToString().Split(' '));
-        return noted.Select(one => one.ElementAtOrDefault(1)).Distinct().ToArray() is [{ } epoch]
-            && HaveSameSlots(epoch, now.Epoch)
-                ? (noted.Min(one => long.Parse(one[0], CultureInfo.InvariantCulture)), epoch)
-                : null;
-    }
-
-    /// <summary>Whether the slots were divided in the same way in two epochs; always so without a cluster.</summary>
-    internal static bool HaveSameSlots(string one, string other) =>
-        one.Split('/').ElementAtOrDefault(2) == other.Split('/').ElementAtOrDefault(2);
 
     /// <summary>As <see cref="TryReadAsync"/>, with what the epoch is made of.</summary>
     internal async Task<EpochReading?> TryReadPrimariesAsync()
@@ -140,19 +101,11 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
         var markers = await (suffixes.SequenceEqual(expected) ? early : Task.WhenAll(suffixes.Select(ReadMarkerAsync)));
         RedisPrimary[] primaries = [.. owners.Select((node, at) =>
             new RedisPrimary(node.Server, node.Run, suffixes[at], MarkerKey(suffixes[at]), markers[at]))];
-        var name = Name([.. primaries.Select(primary => (primary.Run, primary.Marker))]);
-        return isCluster
-            ? new($"{name}/{ClusterSlots.NameLayout(slots)}", primaries, !slots.Any(own => own.AreMoving))
-            : new(name, primaries, IsSettled: primaries.Length == 1);
-    }
-
-    private static string Name((string Run, string Marker)[] primaries)
-    {
-        var lives = primaries.Select(primary =>
-            primary.Marker.Split(' ') is [_, var life, var continued] && continued == primary.Run ? life : primary.Run);
-        return $"{Join(lives)}/{Join(primaries.Select(primary => primary.Marker.Split(' ')[0]).Distinct())}";
-
-        static string Join(IEnumerable<string> parts) => string.Join('+', parts.Order(StringComparer.Ordinal));
+        var epoch = EpochId.Create(
+            [.. primaries.Select(primary => (primary.Run, RedisMarker.Parse(primary.Marker)))],
+            isCluster ? ClusterSlots.NameLayout(slots) : null);
+        var isSettled = isCluster ? !slots.Any(own => own.AreMoving) : primaries.Length == 1;
+        return new(epoch.ToString(), primaries, isSettled);
     }
 
     private static async Task<(IServer Server, string Run, ClusterSlots? Slots)> ReadNodeAsync(IServer server) =>
@@ -160,7 +113,7 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
             ? (server, run.ToString(), slots.IsNull ? null : new ClusterSlots(slots.ToString()))
             : throw new RedisException("INFO server names no run_id.");
 
-    private RedisKey MarkerKey(string suffix) => $"{identity.Name}:marker{suffix}";
+    private RedisKey MarkerKey(string suffix) => RedisMarker.GetKey(identity.Name) + suffix;
 
     private async Task<string> ReadMarkerAsync(string suffix)
     {

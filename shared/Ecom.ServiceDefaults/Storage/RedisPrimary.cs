@@ -10,58 +10,40 @@ namespace Ecom.ServiceDefaults.Storage;
 /// <param name="Marker">What the marker held.</param>
 internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, RedisKey MarkerKey, string Marker)
 {
-    private const int Noted = 1;
-    private const int NeedsRewrite = 2;
-    private const int AwaitsRewrite = 3;
-
-    // Answers one of the above, or 0 in another epoch. The last argument says that the file needs no rewrite.
-    private const string Note = """
-        local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')
-        if run ~= ARGV[1] or redis.call('GET', KEYS[1]) ~= ARGV[2] then return 0 end
-        local held = redis.call('GET', KEYS[2])
-        if ARGV[6] == '0' and string.match(held or '', '^%d+ (%S+)$') ~= ARGV[3] then
-            local file = redis.call('INFO', 'persistence')
-            local function says(what) return string.find(file, what, 1, true) end
-            if says('aof_enabled:1') and says('aof_last_rewrite_time_sec:-1') then
-                return says('aof_rewrite_in_progress:0') and 2 or 3
-            elseif says('aof_enabled:1') and not says('aof_last_bgrewrite_status:ok') then
-                return 3
-            end
-        end
-        redis.call('SET', KEYS[2], ARGV[4] .. ' ' .. ARGV[3], 'PX', ARGV[5])
-        return 1
-        """;
+    /// <summary>Sets a key on this primary, unless its run id or marker has changed since it was found.</summary>
+    /// <param name="key">A key that ends with <see cref="Suffix"/>.</param>
+    /// <param name="value">The value.</param>
+    /// <param name="timeToLive">The time until the key expires.</param>
+    public async Task<bool> TrySetAsync(RedisKey key, string value, TimeSpan timeToLive) =>
+        (bool)await Server.Multiplexer.GetDatabase().ScriptEvaluateAsync(
+            RedisMarker.SetIfUnchangedScript,
+            [MarkerKey, key],
+            [Run, Marker, value, "PX", (long)timeToLive.TotalMilliseconds]);
 
     /// <summary>
-    /// Notes a number, and behind a blank the epoch, if run and marker are still the same at that very moment. Whoever
-    /// finds the epoch there later knows that this primary holds all that was written to it before, each once.
+    /// Returns true if the append-only file cannot contain half a transaction from before the last start: there is no
+    /// file, it was rewritten since, or the primary <see cref="IsStrictAsync">is strict</see>. Otherwise starts the
+    /// first rewrite, unless one is running.
     /// </summary>
-    /// <remarks>
-    /// Unless it <see cref="IsStrictAsync">is strict</see>, nothing is noted after a crash until its file was
-    /// rewritten, which this asks for.
-    /// </remarks>
-    /// <param name="key">A key of the service that ends with <see cref="Suffix"/>.</param>
-    /// <param name="number">The number.</param>
-    /// <param name="lifetime">How long the key stays.</param>
-    /// <param name="epoch">The epoch with which this primary was found.</param>
-    /// <returns>Whether it was noted.</returns>
-    public async Task<bool> NoteAsync(RedisKey key, long number, TimeSpan lifetime, string epoch)
+    public async Task<bool> TryEnsureCleanFileAsync()
     {
-        var answer = await TryAsync(isStrict: false);
-        if (answer is NeedsRewrite or AwaitsRewrite && await IsStrictAsync())
+        var info = await Server.InfoRawAsync("persistence") ?? throw new RedisException("INFO returned nothing.");
+        var isNeverRewritten = Has("aof_last_rewrite_time_sec:-1");
+        if (!Has("aof_enabled:1")
+            || (!isNeverRewritten && Has("aof_last_bgrewrite_status:ok"))
+            || await IsStrictAsync())
         {
-            answer = await TryAsync(isStrict: true);
+            return true;
         }
 
-        if (answer == NeedsRewrite)
+        if (isNeverRewritten && Has("aof_rewrite_in_progress:0"))
         {
             await BeginRewriteAsync();
         }
 
-        return answer == Noted;
+        return false;
 
-        async Task<int> TryAsync(bool isStrict) => (int)await Server.Multiplexer.GetDatabase().ScriptEvaluateAsync(
-            Note, [MarkerKey, key], [Run, Marker, epoch, number, (long)lifetime.TotalMilliseconds, isStrict]);
+        bool Has(string field) => info.Contains(field, StringComparison.Ordinal);
     }
 
     /// <summary>Whether it refuses to start with a file that was cut off; false if it does not say.</summary>

@@ -164,7 +164,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         _redis.Configure(settings);
         await PublishAsync(20);
         await PositionAsync();
-        await Store.Services.GetRequiredService<Positions>().StopAsync(default);
+        await Store.Services.GetRequiredService<GenerationCheckpoints>().StopAsync(default);
         await _redis.KillAsync();
         await _redis.StartAsync();
         Assert.Equal(1, await EqualsExpectedAsync());

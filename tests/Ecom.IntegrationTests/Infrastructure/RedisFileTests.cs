@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text;
 using Ecom.Cli.Infrastructure;
 using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -60,11 +61,13 @@ public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
         await using var client = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + Options);
         var epochs = new RedisEpoch(client, new ServiceIdentity("noting"));
         var epoch = await epochs.ReadAsync();
-        Task<bool> NoteAsync() => epochs.TryNoteAsync("position", 7, TimeSpan.FromHours(1), epoch);
+        var checkpoints = new CheckpointStore(client, epochs);
+        Task<bool> NoteAsync() => checkpoints.TrySaveAsync("position", 7, epoch);
 
         Assert.Equal(isNotedAtOnce, await NoteAsync());
         await Eventually.BeTrueAsync(NoteAsync);
-        Assert.Equal((7, epoch), await epochs.FindNotedAsync("position"));
+        var saved = Assert.Single(await checkpoints.LoadAsync("position", await epochs.ReadPrimariesAsync()));
+        Assert.Equal(new Checkpoint(7, epoch), saved);
     }
 
     [Fact]

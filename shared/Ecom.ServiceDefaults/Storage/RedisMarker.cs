@@ -1,0 +1,48 @@
+namespace Ecom;
+
+/// <summary>
+/// A random id that a service stores on each Redis primary. It disappears with the service's data, which reveals a
+/// flush. It also records an orderly restart, after which the epoch stays the same.
+/// </summary>
+/// <remarks>The command compiles this file too, so it must not depend on any other.</remarks>
+/// <param name="Id">The random id.</param>
+/// <param name="OriginalRun">The run id under which the epoch began; null before the first orderly stop.</param>
+/// <param name="CurrentRun">The run id of the server process that continues the epoch; <c>-</c> while closed.</param>
+internal sealed record RedisMarker(string Id, string? OriginalRun = null, string? CurrentRun = null)
+{
+    /// <summary>Returns the server's run id and the marker at <c>KEYS[1]</c>.</summary>
+    public const string ReadScript =
+        "return { string.match(redis.call('INFO', 'server'), 'run_id:(%x+)'), redis.call('GET', KEYS[1]) }";
+
+    /// <summary>
+    /// Sets <c>KEYS[2]</c> and returns 1 if the run id is still <c>ARGV[1]</c> and the marker at <c>KEYS[1]</c> is
+    /// still <c>ARGV[2]</c>; otherwise returns 0. The remaining arguments are the value and options of <c>SET</c>.
+    /// </summary>
+    public const string SetIfUnchangedScript = """
+        local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')
+        if run ~= ARGV[1] or redis.call('GET', KEYS[1]) ~= ARGV[2] then return 0 end
+        redis.call('SET', KEYS[2], unpack(ARGV, 3))
+        return 1
+        """;
+
+    private const string Closed = "-";
+
+    public static string GetKey(string service) => $"{service}:marker";
+
+    public static RedisMarker Parse(string text) => text.Split(' ') switch
+    {
+        [var id, var originalRun, var currentRun] => new(id, originalRun, currentRun),
+        var parts => new(parts[0]),
+    };
+
+    /// <summary>Returns the run id that stands for a server process in the epoch.</summary>
+    public string GetEpochRun(string run) => CurrentRun == run ? OriginalRun ?? run : run;
+
+    /// <summary>Records that the server process has received its last write.</summary>
+    public RedisMarker Close(string run) => new(Id, GetEpochRun(run), Closed);
+
+    /// <summary>Lets a new server process continue the epoch, but only if the marker is closed.</summary>
+    public RedisMarker Open(string run) => CurrentRun == Closed ? this with { CurrentRun = run } : this;
+
+    public override string ToString() => OriginalRun is null ? Id : $"{Id} {OriginalRun} {CurrentRun}";
+}
