@@ -64,7 +64,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
             order by message_id, at, id, line
             """);
         command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = position });
-        return MessageRows.GroupAsync(command, cancellation);
+        return GroupMessagesAsync(command, cancellation);
     }
 
     /// <summary>History message by message, in the order of their ids.</summary>
@@ -105,7 +105,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
             var command = CommandFor(sql, kinds, from);
             command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = after });
             command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = end });
-            foreach (var message in await MessageRows.GroupAsync(command, cancellation).ToListAsync(cancellation))
+            foreach (var message in await GroupMessagesAsync(command, cancellation).ToListAsync(cancellation))
             {
                 yield return message;
             }
@@ -127,7 +127,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
             """,
             connection);
         command.Parameters.Add(new() { Value = ids.ToArray() });
-        return MessageRows.GroupAsync(command, cancellation);
+        return GroupMessagesAsync(command, cancellation);
     }
 
     /// <summary>The ids of all entities of a kind that had an event before an instant, in order.</summary>
@@ -188,4 +188,44 @@ internal sealed class EventHistory(NpgsqlDataSource database)
         command.Parameters.Add(new() { Value = from.UtcDateTime, NpgsqlDbType = NpgsqlDbType.TimestampTz });
         return command;
     }
+
+    /// <summary>Runs a command whose rows are ordered by message, and disposes of it.</summary>
+    private static async IAsyncEnumerable<RecordedMessage> GroupMessagesAsync(
+        NpgsqlCommand made, [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        await using var command = made;
+        command.CommandTimeout = 0;
+        await using var row = await command.ExecuteReaderAsync(cancellation);
+        Guid? messageId = null;
+        var events = new List<ShopEvent>();
+        while (await row.ReadAsync(cancellation))
+        {
+            var next = EventRow.MessageId(row);
+            if (messageId is { } finished && finished != next)
+            {
+                yield return new RecordedMessage(finished, events);
+                events = [];
+            }
+
+            messageId = next;
+            events.Add(EventRow.Read(row));
+        }
+
+        if (messageId is { } last)
+        {
+            yield return new RecordedMessage(last, events);
+        }
+    }
+}
+
+/// <summary>How fresh one kind of event is.</summary>
+internal sealed record KindFreshness
+{
+    public required string Kind { get; init; }
+
+    /// <summary>Event time of the newest event.</summary>
+    public required DateTimeOffset EventAt { get; init; }
+
+    /// <summary>When that event was recorded here.</summary>
+    public required DateTimeOffset RecordedAt { get; init; }
 }

@@ -8,6 +8,32 @@ namespace Ecom.FeatureStore.Storage;
 /// <summary>History for training: who did what with which product, and what was ordered.</summary>
 internal sealed class InteractionHistory(NpgsqlDataSource database)
 {
+    /// <summary>Each order, followed by its lines, from <c>$1</c> and before <c>$2</c>.</summary>
+    private const string OrdersSql = """
+        with refunds as (
+            select coalesce(r.order_id, bought.reference) as order_id, sum(r.amount)::bigint as amount
+            from shop_events r
+            left join lateral (
+                select o.reference
+                from shop_events o
+                where r.order_id is null and o.kind = 'OrderPlaced' and o.customer = r.customer and o.at <= r.at
+                order by o.at desc, o.id desc
+                limit 1) bought on true
+            where r.kind = 'OrderRefunded' and r.at < $2
+            group by 1)
+        select e.id, e.kind, e.reference, coalesce(e.customer, i.customer), e.anonymous, e.at, e.amount, e.product,
+            e.quantity, exists (
+                select from shop_events c
+                where e.kind = 'OrderPlaced' and c.kind = 'OrderCancelled' and c.reference = e.reference
+                    and c.at < $2),
+            coalesce(refunds.amount, 0), e.list_amount, e.cost, e.coupon
+        from shop_events e
+        cross join browser_owner(case when e.customer is null then e.anonymous end, e.at) as i (customer)
+        left join refunds on e.kind = 'OrderPlaced' and refunds.order_id = e.reference
+        where e.kind in ('OrderPlaced', 'ProductBought') and e.at >= $1 and e.at < $2
+        order by e.at, e.id, e.line
+        """;
+
     private static readonly Dictionary<ShopEventKind, double> _weights = new()
     {
         [ShopEventKind.ProductViewed] = 1,
@@ -86,7 +112,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
     public async IAsyncEnumerable<OrderRow> OrdersAsync(
         DateTimeOffset? after, DateTimeOffset? before, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await using var command = Command(OrderQuery.Sql, after, before);
+        await using var command = Command(OrdersSql, after, before);
         await using var row = await command.ExecuteReaderAsync(cancellation);
         OrderRow? order = null;
         var lines = new List<OrderRowLine>();
@@ -94,7 +120,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
         {
             if (row.GetString(1) == nameof(ShopEventKind.ProductBought))
             {
-                lines.Add(OrderQuery.Line(row));
+                lines.Add(ReadOrderLine(row));
                 continue;
             }
 
@@ -103,7 +129,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
                 yield return order with { Lines = lines };
             }
 
-            (order, lines) = (OrderQuery.Order(row), []);
+            (order, lines) = (ReadOrder(row), []);
         }
 
         if (order is not null)
@@ -123,4 +149,33 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
 
         return command;
     }
+
+    /// <summary>The row of an order, without its lines.</summary>
+    private static OrderRow ReadOrder(NpgsqlDataReader row)
+    {
+        var customer = row.IsDBNull(3) ? null : row.GetString(3);
+        return new OrderRow
+        {
+            OrderId = row.GetString(2),
+            CustomerId = customer,
+            AnonymousId = customer is null && !row.IsDBNull(4) ? row.GetString(4) : null,
+            At = new DateTimeOffset(row.GetDateTime(5)),
+            Amount = row.GetInt64(6),
+            Cancelled = row.GetBoolean(9),
+            Refunded = row.GetInt64(10),
+            Coupon = row.IsDBNull(13) ? null : row.GetString(13),
+            Lines = [],
+        };
+    }
+
+    /// <summary>The row of a product that was bought.</summary>
+    private static OrderRowLine ReadOrderLine(NpgsqlDataReader row) => new()
+    {
+        ProductId = row.GetString(7),
+        Quantity = row.GetInt64(8),
+        Amount = row.GetInt64(6),
+        ListAmount = row.GetFieldValue<long?>(11),
+        Cost = row.GetFieldValue<long?>(12),
+        Coupon = row.IsDBNull(13) ? null : row.GetString(13),
+    };
 }

@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Fraud;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Jobs;
@@ -121,4 +122,56 @@ internal sealed partial class CurrentModels(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "No model yet, rules decide alone: {Reason}")]
     private partial void LogMissing(string reason);
+}
+
+/// <summary>Versions of the model that were read from their files, one at a time.</summary>
+internal sealed class LoadedModels(ArtefactCache artefacts, Shop shop) : IDisposable
+{
+    private const int MostLoaded = 16;
+    private readonly SemaphoreSlim _loading = new(1, 1);
+    private readonly Dictionary<int, ServedModel> _loaded = [];
+
+    /// <summary>A version from memory, else from its file.</summary>
+    public async Task<ServedModel> LoadAsync(StoredModel stored, CancellationToken cancellation)
+    {
+        await _loading.WaitAsync(cancellation);
+        try
+        {
+            if (!_loaded.TryGetValue(stored.Version, out var served))
+            {
+                if (_loaded.Count >= MostLoaded)
+                {
+                    _loaded.Clear();
+                }
+
+                await using var stream = await artefacts.OpenAsync(
+                    stored.ArtefactPath, stored.ArtefactSha256, cancellation);
+                served = new ServedModel(stored.Version, FraudModel.Read(stream), shop.BaseCurrency);
+                _loaded[stored.Version] = served;
+            }
+
+            return served;
+        }
+        finally
+        {
+            _loading.Release();
+        }
+    }
+
+    public void Dispose() => _loading.Dispose();
+}
+
+/// <summary>Models and policy at one moment.</summary>
+internal sealed record ModelsSnapshot
+{
+    /// <summary>Decides with the rules, unless there is a <see cref="Fallback"/>; null if there is none.</summary>
+    public ServedModel? Champion { get; init; }
+
+    /// <summary>Is asked without effect; null if there is none.</summary>
+    public ServedModel? Challenger { get; init; }
+
+    /// <summary>Why rules decide alone although there is a model; null if they do not.</summary>
+    public string? Fallback { get; init; }
+
+    public required CostPolicy Policy { get; init; }
 }

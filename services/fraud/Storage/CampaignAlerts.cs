@@ -63,7 +63,7 @@ internal static class CampaignAlerts
         }
 
         var closed = await CloseAsync(connection, into, others, now, cancellation);
-        var cases = await CampaignCases.MergeAsync(
+        var cases = await CaseJoin.MergeAsync(
             connection, into.CaseId, [.. others.Select(row => row.CaseId).OfType<Guid>()], now, cancellation);
         Telemetry.AlertsMerged.Add(others.Length);
         return new GatheredAlerts(

@@ -2,6 +2,7 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
+using Ecom.Fraud.Payments;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -60,10 +61,10 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
             return 0;
         }
 
-        var news = LabelEvents.NewsIn(rows);
+        var news = NewsIn(rows);
         var payments = await PaymentLedger.ReadManyAsync(
             connection, [.. news.Select(row => row.PaymentId).Distinct()], cancellation);
-        var counted = LabelEvents.MessagesOf(payments, news);
+        var counted = MessagesOf(payments, news);
         await using var batch = new NpgsqlBatch(connection);
         RecentChanges.Note(batch, counted);
         if (batch.BatchCommands.Count > 0)
@@ -98,7 +99,7 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
 
         var rows = await connection.QueryAsync<LabelRow>(
             Sql, new { ids = payments.Select(payment => payment.PaymentId).ToArray() }, cancellation);
-        return FraudFeatures.Set.Fold(LabelEvents.MessagesOf(payments, LabelEvents.NewsIn(rows)));
+        return FraudFeatures.Set.Fold(MessagesOf(payments, NewsIn(rows)));
     }
 
     private static Task NoteAsync(
@@ -117,4 +118,69 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
             },
             cancellation);
     }
+
+    /// <summary>What differs from the verdict before it, of each payment in the order of arrival.</summary>
+    private static LabelRow[] NewsIn(IEnumerable<LabelRow> rows)
+    {
+        var last = new Dictionary<string, LabelRow>(StringComparer.Ordinal);
+        var news = new List<LabelRow>();
+        foreach (var row in rows)
+        {
+            var next = last.TryGetValue(row.PaymentId, out var before)
+                ? row with { Earlier = before.Earlier + 1, Before = before.Fraud, BeforeAt = before.KnownAt }
+                : row;
+            if (next.Before != next.Fraud && !next.IsOutdated)
+            {
+                news.Add(next);
+                last[row.PaymentId] = next;
+            }
+        }
+
+        return [.. news];
+    }
+
+    /// <summary>The events of each label, by the id of the first.</summary>
+    private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] MessagesOf(
+        IEnumerable<PaymentAttempted> payments, IEnumerable<LabelRow> labels)
+    {
+        var events = payments.ToDictionary(payment => payment.PaymentId, PaymentVector.EventOf);
+        return
+        [
+            .. labels.Select(label => EventsOf(events[label.PaymentId], label))
+                .Select(fact => KeyValuePair.Create(fact[0].Id, fact)),
+        ];
+    }
+
+    // The first two verdicts differ, and have ids that say which they are.
+    private static IReadOnlyList<ShopEvent> EventsOf(ShopEvent payment, LabelRow label)
+    {
+        var fact = PaymentVector.LabelOf(payment, label.Fraud, label.KnownAt);
+        fact = label.Earlier < 2 ? fact : fact with { Id = PaymentIds.LabelAgain(label.PaymentId, label.Earlier) };
+        return label is { Fraud: false, Before: true, BeforeAt: { } at }
+            ? [fact, PaymentVector.LabelOf(payment, fraud: true, at) with { TakesBack = true }]
+            : [fact];
+    }
+}
+
+/// <summary>A stored label, with what was said of its payment before.</summary>
+internal sealed record LabelRow
+{
+    public required long Position { get; init; }
+
+    public required string PaymentId { get; init; }
+
+    public required bool Fraud { get; init; }
+
+    public required DateTimeOffset KnownAt { get; init; }
+
+    /// <summary>How many verdicts on the payment counted before.</summary>
+    public required int Earlier { get; init; }
+
+    /// <summary>The last of them; null if there was none.</summary>
+    public bool? Before { get; init; }
+
+    public DateTimeOffset? BeforeAt { get; init; }
+
+    /// <summary>A newer verdict arrived before this one, as with a late file; silence is no verdict.</summary>
+    public bool IsOutdated { get; init; }
 }

@@ -60,7 +60,7 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
         NoteTies(batch, noted);
         foreach (var plan in noted.Where(plan => plan.Changes))
         {
-            RingUnion.Add(batch, plan);
+            AddUnion(batch, plan);
         }
     }
 
@@ -108,5 +108,46 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
             new NpgsqlParameter<DateTime> { TypedValue = clock.GetUtcNow().UtcDateTime },
             new NpgsqlParameter<TimeSpan> { TypedValue = _options.Window },
             new NpgsqlParameter<TimeSpan> { TypedValue = _options.WindowOf(EntityKind.Ip) });
+    }
+
+    /// <summary>Adds to a batch what a plan changes of rings. It needs their lock.</summary>
+    private static void AddUnion(NpgsqlBatch batch, RingPlan plan)
+    {
+        const string Form = """
+            insert into rings (ring_id, customers, formed_at, grown_at) values ($1, 0, $2, $2)
+            on conflict (ring_id) do nothing
+            """;
+        const string Lock = """
+            select from ring_customers where customer_id = any($1) or ring_id = any($2)
+            order by customer_id collate "C"
+            for update
+            """;
+        const string Move = """
+            update ring_customers set ring_id = $1, joined_at = coalesce(joined_at, $2)
+            where customer_id = any($3) or ring_id = any($4)
+            """;
+        const string Absorb = """
+            update rings set customers = 0, merged_into = $1 where ring_id = any($2) or merged_into = any($2)
+            """;
+        const string Grow = """
+            update rings
+            set customers = (select count(*) from ring_customers where ring_customers.ring_id = rings.ring_id),
+                position = nextval('ring_positions'), grown_at = greatest(grown_at, $2)
+            where ring_id = $1
+            """;
+
+        batch.Add(Form, Id(), At());
+        batch.Add(Lock, Joining(), Absorbed());
+        batch.Add(Move, Id(), At(), Joining(), Absorbed());
+        batch.Add(Absorb, Id(), Absorbed());
+        batch.Add(Grow, Id(), At());
+
+        NpgsqlParameter<Guid> Id() => new() { TypedValue = plan.RingId!.Value };
+
+        NpgsqlParameter<DateTime> At() => new() { TypedValue = plan.Payment.At.UtcDateTime };
+
+        NpgsqlParameter<string[]> Joining() => new() { TypedValue = [.. plan.Joining] };
+
+        NpgsqlParameter<Guid[]> Absorbed() => new() { TypedValue = [.. plan.Absorbed] };
     }
 }

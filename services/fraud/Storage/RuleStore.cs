@@ -10,11 +10,16 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
     /// <summary>How many rules may be active, with those in the shadow.</summary>
     public const int MostLive = 200;
 
+    private const string Columns = """
+        code, version, state, expression as "when", weight, action, text, note, author, approver, created_at,
+        shadow_at, activated_at, retired_at, retired_by
+        """;
+
     /// <summary>Versions in given states, by code and version.</summary>
     public async Task<IReadOnlyList<StoredRule>> ListAsync(
         IReadOnlyList<string> states, CancellationToken cancellation)
     {
-        const string Sql = $"select {RuleRows.Columns} from rules where state = any(@states) order by code, version";
+        const string Sql = $"select {Columns} from rules where state = any(@states) order by code, version";
 
         return [.. await database.QueryAsync<StoredRule>(Sql, new { states = states.ToArray() }, cancellation)];
     }
@@ -23,7 +28,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
     public async Task<IReadOnlyList<StoredRule>> ListVersionsAsync(string code, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        return await RuleRows.ReadVersionsAsync(connection, code, cancellation);
+        return await ReadVersionsAsync(connection, code, cancellation);
     }
 
     /// <summary>One version; null if there is none.</summary>
@@ -36,12 +41,12 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         changes.RunAsync(
             async (connection, now) =>
             {
-                var before = await RuleRows.ReadVersionsAsync(connection, code, cancellation);
+                var before = await ReadVersionsAsync(connection, code, cancellation);
                 var draft = RuleLife.Draft(code, definition, note, author, now) with
                 {
                     Version = before.Count == 0 ? 1 : before[0].Version + 1,
                 };
-                await RuleRows.WriteAsync(connection, draft, ("drafted", author, now), cancellation);
+                await WriteAsync(connection, draft, ("drafted", author, now), cancellation);
                 return draft;
             },
             cancellation);
@@ -62,7 +67,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         CancellationToken cancellation) => changes.RunAsync(
         async (connection, now) =>
         {
-            var versions = await RuleRows.ReadVersionsAsync(connection, code, cancellation);
+            var versions = await ReadVersionsAsync(connection, code, cancellation);
             var meant = versions.FirstOrDefault(
                 rule => version is null ? rule.State == "active" : rule.Version == version);
             if (meant is null)
@@ -87,7 +92,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
             foreach (var (index, changed) in wanted.Changed.Index())
             {
                 var change = index == wanted.Changed.Count - 1 ? wanted.Change : changed.State;
-                await RuleRows.WriteAsync(connection, changed, (change, by, now), cancellation);
+                await WriteAsync(connection, changed, (change, by, now), cancellation);
             }
 
             return new ChangeResult<StoredRule>(
@@ -106,10 +111,10 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         {
             foreach (var (code, rule) in configured)
             {
-                var versions = await RuleRows.ReadVersionsAsync(connection, code, cancellation);
+                var versions = await ReadVersionsAsync(connection, code, cancellation);
                 foreach (var changed in RuleLife.TakeOver(code, rule, versions, now))
                 {
-                    await RuleRows.WriteAsync(
+                    await WriteAsync(
                         connection, changed, (changed.State, RuleLife.Configuration, now), cancellation);
                 }
             }
@@ -136,5 +141,61 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         var added = wanted.Changed.Count(rule => rule.State is "active" or "shadow");
         var live = await connection.ExecuteScalarAsync<long>(Sql, null, cancellation);
         return added > 0 && live + added - (wanted.Changed.Count - added) > MostLive;
+    }
+
+    /// <summary>Versions of a rule, newest first.</summary>
+    private static async Task<IReadOnlyList<StoredRule>> ReadVersionsAsync(
+        NpgsqlConnection connection, string code, CancellationToken cancellation)
+    {
+        const string Sql = $"select {Columns} from rules where code = @code order by version desc";
+
+        return [.. await connection.QueryAsync<StoredRule>(Sql, new { code }, cancellation)];
+    }
+
+    /// <summary>Writes a version, and notes who changed it, in the open transaction.</summary>
+    private static async Task WriteAsync(
+        NpgsqlConnection connection,
+        StoredRule rule,
+        (string Change, string By, DateTime At) how,
+        CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into rules (
+                code, version, state, expression, weight, action, text, note, author, approver, created_at,
+                shadow_at, activated_at, retired_at, retired_by)
+            values (
+                @Code, @Version, @State, @When, @Weight, @Action, @Text, @Note, @Author, @Approver, @CreatedAt,
+                @ShadowAt, @ActivatedAt, @RetiredAt, @RetiredBy)
+            on conflict (code, version) do update
+            set state = excluded.state,
+                approver = excluded.approver,
+                shadow_at = excluded.shadow_at,
+                activated_at = excluded.activated_at,
+                retired_at = excluded.retired_at,
+                retired_by = excluded.retired_by
+            """;
+
+        await connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                rule.Code,
+                rule.Version,
+                rule.State,
+                rule.When,
+                rule.Weight,
+                Action = rule.Action.ToString(),
+                rule.Text,
+                rule.Note,
+                rule.Author,
+                rule.Approver,
+                CreatedAt = rule.CreatedAt.UtcDateTime,
+                ShadowAt = rule.ShadowAt?.UtcDateTime,
+                ActivatedAt = rule.ActivatedAt?.UtcDateTime,
+                RetiredAt = rule.RetiredAt?.UtcDateTime,
+                rule.RetiredBy,
+            },
+            cancellation);
+        await RuleChanges.NoteAsync(connection, ("rule", rule.Code, rule.Version), how, cancellation);
     }
 }

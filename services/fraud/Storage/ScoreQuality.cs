@@ -56,3 +56,17 @@ internal static class ScoreQuality
 
     private readonly record struct ScoredLabel(int Version, double Score, bool Fraud);
 }
+
+/// <summary>What champion and challenger said of a payment, and its label.</summary>
+internal sealed record JudgedRow
+{
+    public required int? ModelVersion { get; init; }
+
+    public required double? ModelScore { get; init; }
+
+    public required int? ChallengerVersion { get; init; }
+
+    public required double? ChallengerScore { get; init; }
+
+    public required bool Fraud { get; init; }
+}

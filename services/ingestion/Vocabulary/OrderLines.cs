@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
+using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
 using Ecom.ServiceDefaults.Privacy;
 
@@ -11,6 +12,10 @@ namespace Ecom.Ingestion.Vocabulary;
 /// </summary>
 internal sealed class OrderLines(MoneyReader money, PersonalData personal, int mostLines)
 {
+    // 2,000 lines of the largest quantity and price still fit 32-bit units and 64-bit amounts.
+    private const int LargestQuantity = 1_000_000;
+    private const long LargestMinorPrice = 4_000_000_000;
+
     /// <summary>
     /// What an event states as its goods: <c>products</c>, else <c>items</c>, else the product that it names itself.
     /// Null if it has none of these.
@@ -79,7 +84,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
 
         var giftCards = products.EnumerateArray().Take(read.Lines.Count == 0 ? 0 : mostLines)
             .Where(product => new Fields(product, "", new Fault(), describes: true).Flag("gift_card") == true)
-            .Select(product => LineReader.Read(
+            .Select(product => ReadStatedLine(
                 product, new Fields(product, "", new Fault()), currency, new HashSet<string>()))
             .Sum(line => line.Price * line.Quantity);
         return (read.Lines, money.OfMinor(giftCards, currency));
@@ -95,7 +100,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
         {
             var path = $"{properties.Path}.products[{index++}]";
             var fault = new Fault();
-            var line = LineReader.Read(
+            var line = ReadStatedLine(
                 product, new Fields(product, path, fault, unsigned: properties.IsUnsigned), currency, unpriced);
             if (fault.Rejection is { } rejection)
             {
@@ -118,4 +123,116 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
 
         return (merged, rejected);
     }
+
+    /// <summary>Reads a line; what is wrong with it becomes the fault of its fields.</summary>
+    private static StatedLine ReadStatedLine(
+        JsonElement product, Fields fields, EventCurrency currency, ISet<string>? unpriced)
+    {
+        if (product.ValueKind != JsonValueKind.Object)
+        {
+            fields.Fault.Set(new Rejection(Reasons.NotAnObject, fields.Path));
+            return new StatedLine("", 0, 0);
+        }
+
+        if (fields.Text("type") is { } type && !type.Equals("product", StringComparison.OrdinalIgnoreCase))
+        {
+            fields.Fail(Reasons.NotAProduct, "type");
+        }
+
+        var id = ProductIds.Read(fields);
+        var quantity = Quantity(fields);
+        var price = fields.Number("price");
+        var minor = MoneyConverter.ToMinor(price ?? 0, currency.Code);
+        if (price is null && unpriced is not null && fields.Lacks("price"))
+        {
+            unpriced.Add(id);
+        }
+        else if (price is null)
+        {
+            fields.Fail(Reasons.PriceMissing, "price");
+        }
+        else if (minor is null or > LargestMinorPrice)
+        {
+            fields.Fail(Reasons.AmountTooLarge, "price");
+        }
+        else if (price < 0)
+        {
+            fields.Fail(Reasons.PriceNotPositive, "price", "0 if it is free");
+        }
+
+        var describing = fields.Describing;
+        return new StatedLine(id, quantity, minor ?? 0)
+        {
+            ListPrice = ListPrice(describing, minor ?? 0, currency),
+            Cost = Amount(describing, "cost", currency),
+            Coupon = describing.ShortText("coupon"),
+        };
+    }
+
+    private static int Quantity(Fields fields)
+    {
+        var quantity = fields.Whole("quantity") ?? 1;
+        if (quantity <= 0)
+        {
+            fields.Fail(Reasons.QuantityNotPositive, "quantity");
+        }
+        else if (quantity > LargestQuantity)
+        {
+            fields.Fail(Reasons.OutOfRange, "quantity");
+        }
+
+        return quantity;
+    }
+
+    // Some shops state the price before the discount, others what was taken off each unit.
+    private static long? ListPrice(Fields fields, long price, EventCurrency currency)
+    {
+        if (Amount(fields, "list_price", currency) is not { } list)
+        {
+            var whole = price + Amount(fields, "discount", currency);
+            if (whole > LargestMinorPrice)
+            {
+                fields.Fail(Reasons.OutOfRange, "discount");
+                return null;
+            }
+
+            return whole;
+        }
+
+        if (list < price)
+        {
+            fields.Fail(Reasons.OutOfRange, "list_price", "less than the price");
+            return null;
+        }
+
+        return list;
+    }
+
+    private static long? Amount(Fields fields, string name, EventCurrency currency)
+    {
+        if (fields.Number(name) is not { } major)
+        {
+            return null;
+        }
+
+        if (MoneyConverter.ToMinor(major, currency.Code) is { } minor and >= 0 and <= LargestMinorPrice)
+        {
+            return minor;
+        }
+
+        fields.Fail(Reasons.OutOfRange, name);
+        return null;
+    }
+}
+
+/// <summary>Lines after reading.</summary>
+/// <param name="Lines">Valid lines, a product once, in the order of their first appearance.</param>
+/// <param name="Amount">What the valid lines cost together, in minor units.</param>
+/// <param name="Rejected">Lines that were refused.</param>
+/// <param name="Count">Lines as sent.</param>
+internal sealed record ReadLines(
+    IReadOnlyList<OrderLine> Lines, long Amount, IReadOnlyList<RejectedLine> Rejected, int Count)
+{
+    /// <summary>No line that could be read, of <paramref name="count"/> that were sent.</summary>
+    public static ReadLines None(int count) => new([], 0, [], count);
 }

@@ -92,7 +92,7 @@ internal sealed class ProfileStore(
         {
             Predictions = scored.GetValueOrDefault(change.After.CustomerId),
         })]);
-        await SegmentTable.SaveAsync(connection, changes, cancellation);
+        await SaveSegmentsAsync(connection, changes, cancellation);
         var moves = await audiences.FollowAsync(connection, changes, cancellation);
         var messages = announce(changes).Select(message => new OutboxMessage(Guid.CreateVersion7(), message));
         await outbox.AddAsync(connection, [.. messages, .. moves], cancellation);
@@ -125,4 +125,61 @@ internal sealed class ProfileStore(
             from taken group by customer_id order by customer_id
             """;
     }
+
+    /// <summary>Writes the segments that changed.</summary>
+    private static async Task SaveSegmentsAsync(
+        NpgsqlConnection connection, IReadOnlyCollection<ProfileChange> changes, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into customer_segments (customer_id, segment, segment_version, segment_since)
+            select * from unnest(@Customers, @Segments, @Versions, @Since)
+            on conflict (customer_id) do update
+            set segment = excluded.segment, segment_version = excluded.segment_version,
+                segment_since = excluded.segment_since
+            """;
+        const string Leave = "delete from customer_segments where customer_id = any(@gone)";
+
+        var gone = changes.Where(change => change is { Before.Segment: not null, After.Segment: null })
+            .Select(change => change.After.CustomerId).ToArray();
+        if (gone.Length > 0)
+        {
+            await connection.ExecuteAsync(Leave, new { gone }, cancellation);
+        }
+
+        var moved = changes
+            .Where(change => change.After.Segment is not null
+                && (change.Before.Segment, change.Before.SegmentVersion)
+                    != (change.After.Segment, change.After.SegmentVersion))
+            .Select(change => change.After)
+            .ToArray();
+        if (moved.Length > 0)
+        {
+            await connection.ExecuteAsync(
+                Sql,
+                new
+                {
+                    Customers = moved.Select(profile => profile.CustomerId).ToArray(),
+                    Segments = moved.Select(profile => profile.Segment).ToArray(),
+                    Versions = moved.Select(profile => profile.SegmentVersion).ToArray(),
+                    Since = moved.Select(profile => profile.SegmentSince).ToArray(),
+                },
+                cancellation);
+        }
+    }
+}
+
+/// <summary>Which marks make a profile due.</summary>
+internal enum DueMarks
+{
+    /// <summary>What customers did or did not do, but for visits; and not what concerns all.</summary>
+    News,
+
+    /// <summary>The same with visits.</summary>
+    NewsAndVisits,
+
+    /// <summary>All but visits and imports.</summary>
+    AllButVisitsAndImports,
+
+    /// <summary>All but visits that were no import.</summary>
+    AllButVisits,
 }

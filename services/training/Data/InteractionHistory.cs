@@ -1,3 +1,6 @@
+using System.Buffers.Binary;
+using System.Security.Cryptography;
+using System.Text;
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Training.Runs;
@@ -105,7 +108,7 @@ internal sealed record InteractionHistory
             {
                 Source = source,
                 Rows = sorted.Length,
-                Checksum = InteractionChecksum.Of(sorted, [.. customerIds, .. productIds, .. kindIds]),
+                Checksum = ComputeChecksum(sorted, [.. customerIds, .. productIds, .. kindIds]),
                 From = sorted[0].At,
                 To = sorted[^1].At,
             },
@@ -134,4 +137,51 @@ internal sealed record InteractionHistory
         order = order != 0 ? order : x.Kind.CompareTo(y.Kind);
         return order != 0 ? order : x.Weight.CompareTo(y.Weight);
     }
+
+    private static string ComputeChecksum(TimedInteraction[] events, string[] ids)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var id in ids)
+        {
+            hash.AppendData(Encoding.UTF8.GetBytes(id));
+            hash.AppendData([0]);
+        }
+
+        Span<byte> row = stackalloc byte[24];
+        foreach (var one in events)
+        {
+            BinaryPrimitives.WriteInt64LittleEndian(row, one.At.UtcTicks);
+            BinaryPrimitives.WriteInt32LittleEndian(row[8..], one.User);
+            BinaryPrimitives.WriteInt32LittleEndian(row[12..], one.Item);
+            BinaryPrimitives.WriteSingleLittleEndian(row[16..], one.Weight);
+            BinaryPrimitives.WriteInt32LittleEndian(row[20..], one.Kind);
+            hash.AppendData(row);
+        }
+
+        return Convert.ToHexStringLower(hash.GetHashAndReset());
+    }
+}
+
+/// <summary>One row of the feature store's interactions.</summary>
+internal sealed record InteractionLine
+{
+    /// <summary>Null for an unknown visitor.</summary>
+    public string? CustomerId { get; init; }
+
+    /// <summary>Null for a known customer.</summary>
+    public string? AnonymousId { get; init; }
+
+    /// <summary>Whose history it belongs to; a customer and a visitor never share one by chance.</summary>
+    public string Who => CustomerId is not null ? "c:" + CustomerId : "a:" + AnonymousId;
+
+    public required string ProductId { get; init; }
+
+    /// <summary>What was done, for example "purchase".</summary>
+    public required string Kind { get; init; }
+
+    /// <summary>What it counts, not negative.</summary>
+    public required float Weight { get; init; }
+
+    /// <summary>Event time, UTC.</summary>
+    public required DateTimeOffset At { get; init; }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json;
 using Ecom.Contracts.Features;
 using Ecom.Contracts.Models;
 using Ecom.ServiceDefaults.Messaging;
@@ -18,6 +19,8 @@ internal sealed class QualityStore(
     IOptions<TrainingOptions> options,
     TimeProvider clock)
 {
+    private const int PastDays = 30;
+
     /// <summary>Records a drift and trains what is in service again, unless the message was here before.</summary>
     public async Task AddOnceAsync(InboxEntry entry, FeatureDriftDetected drift, CancellationToken cancellation)
     {
@@ -59,7 +62,7 @@ internal sealed class QualityStore(
         }
 
         var found = await FindDegradationsAsync(connection, outcomes, cancellation);
-        await OutcomeTable.AddAsync(connection, outcomes, cancellation);
+        await InsertOutcomesAsync(connection, outcomes, cancellation);
         await outbox.AddAsync(connection, [.. found.Select(one => ToMessage(outcomes, one))], cancellation);
         if (found.Count > 0)
         {
@@ -95,7 +98,7 @@ internal sealed class QualityStore(
             return [];
         }
 
-        var past = await OutcomeTable.ReadPastAsync(connection, outcomes.Model, outcomes.From, cancellation);
+        var past = await ReadPastAsync(connection, outcomes.Model, outcomes.From, cancellation);
         return [.. QualityCheck.Find(outcomes.Metrics, past, options.Value)];
     }
 
@@ -112,4 +115,62 @@ internal sealed class QualityStore(
         };
         return new OutboxMessage(Guid.NewGuid(), message, Activity.Current?.Id);
     }
+
+    private static Task InsertOutcomesAsync(
+        NpgsqlConnection connection, ModelOutcomesMeasured outcomes, CancellationToken cancellation)
+    {
+        const string Sql = """
+            insert into outcomes (model, version, from_at, to_at, sample_size, metrics)
+            values (@Model, @Version, @From, @To, @SampleSize, @Metrics::jsonb)
+            on conflict (model, version, from_at, to_at) do update
+            set sample_size = excluded.sample_size, metrics = excluded.metrics
+            """;
+
+        return connection.ExecuteAsync(
+            Sql,
+            new
+            {
+                outcomes.Model,
+                outcomes.Version,
+                outcomes.From,
+                outcomes.To,
+                outcomes.SampleSize,
+                Metrics = JsonSerializer.Serialize(outcomes.Metrics, JsonSerializerOptions.Web),
+            },
+            cancellation);
+    }
+
+    // Mean of each metric over the measurements of a model, any version, that ended in the days before a time;
+    // weighted by sample size.
+    private static async Task<IReadOnlyDictionary<string, double>> ReadPastAsync(
+        NpgsqlConnection connection, string model, DateTimeOffset before, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select metric.key as name, sum(metric.value::float8 * sample_size) / sum(sample_size) as mean
+            from outcomes
+            cross join lateral jsonb_each_text(metrics) as metric
+            where model = @model and sample_size > 0 and to_at <= @before and to_at > @since
+            group by metric.key
+            """;
+
+        var rows = await connection.QueryAsync<(string Name, double Mean)>(
+            Sql, new { model, before, since = before - TimeSpan.FromDays(PastDays) }, cancellation);
+        return rows.ToDictionary(row => row.Name, row => row.Mean);
+    }
+}
+
+/// <summary>A row of <c>outcomes</c>.</summary>
+internal sealed record OutcomesRow
+{
+    public required string Model { get; init; }
+
+    public required int Version { get; init; }
+
+    public required DateTimeOffset FromAt { get; init; }
+
+    public required DateTimeOffset ToAt { get; init; }
+
+    public required int SampleSize { get; init; }
+
+    public required string Metrics { get; init; }
 }

@@ -4,6 +4,8 @@ using Ecom.Contracts.Models;
 using Ecom.ServiceDefaults.Messaging;
 using Ecom.ServiceDefaults.Storage;
 using Ecom.Training.Registry;
+using Ecom.Training.Runs;
+using Ecom.Training.Trainers;
 using Microsoft.Extensions.Options;
 using Npgsql;
 
@@ -137,4 +139,18 @@ internal sealed class Registration(
     }
 
     private static string ToJson<T>(T value) => JsonSerializer.Serialize(value, JsonSerializerOptions.Web);
+}
+
+/// <summary>What a run leaves to be registered.</summary>
+internal sealed record FinishedTraining
+{
+    public required RunRow Run { get; init; }
+
+    public required Trainer Trainer { get; init; }
+
+    public required TrainingTask Task { get; init; }
+
+    public required TrainingResult Result { get; init; }
+
+    public required string Log { get; init; }
 }

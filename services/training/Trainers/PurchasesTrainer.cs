@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Ecom.Algorithms.Classification;
 using Ecom.Algorithms.Customers;
 using Ecom.Algorithms.Trees;
 using Ecom.Training.Data;
@@ -80,14 +81,14 @@ internal sealed class PurchasesTrainer : Trainer
         var now = ((dataSet.To.ToUnixTimeMilliseconds() / Hour) + 1) * Hour;
         var cut = now - (Soon * Day);
         progress.Report(0.2, $"learning from {customers.Length} customers until 30 days ago");
-        var own = PurchasesTest.Measure(Fit(Soon, cut, options), customers, cut);
+        var own = Measure(Fit(Soon, cut, options), customers, cut);
         IReadOnlyDictionary<string, double>? champion = null;
         if (task.Champion is { } recipe)
         {
             var theirs = ReadOptions(recipe.Options);
             champion = theirs.Seed == options.Seed
                 ? own
-                : PurchasesTest.Measure(Fit(Soon, cut, theirs), customers, cut);
+                : Measure(Fit(Soon, cut, theirs), customers, cut);
         }
 
         progress.Report(0.6, $"learning from all {customers.Length} customers");
@@ -97,7 +98,7 @@ internal sealed class PurchasesTrainer : Trainer
             Metrics = own,
             Baselines = new Dictionary<string, IReadOnlyDictionary<string, double>>
             {
-                [Recency] = PurchasesTest.Measure(null, customers, cut),
+                [Recency] = Measure(null, customers, cut),
             },
             Champion = champion,
             DataSet = dataSet,
@@ -125,4 +126,68 @@ internal sealed class PurchasesTrainer : Trainer
 
     private static CustomerOrder Order(OrderLine order) => new(
         order.At.ToUnixTimeMilliseconds(), Math.Max(0, order.Kept), order.Lines.Count, order.Lines.Count);
+
+    // Without a model the latest come first.
+    private static Dictionary<string, double> Measure(CustomerModel? model, CustomerPast[] customers, long cut)
+    {
+        var known = customers.Where(past => past.Orders[0].AtMs < cut).ToArray();
+        var predicted = Array.ConvertAll<CustomerPast, (double Buys, double Spends)>(known, past =>
+        {
+            var last = (double)past.Orders.Last(order => order.AtMs < cut).AtMs;
+            return model?.Score(past.Orders, past.Visits, cut) is { } outlook
+                ? (outlook.Buys, outlook.MeanSpend) : (last, last);
+        });
+        double[] scores = Array.ConvertAll(predicted, one => one.Buys);
+        bool[] came = Array.ConvertAll(known, past => past.Orders[^1].AtMs >= cut);
+        if (came.Distinct().Count() < 2)
+        {
+            throw new CustomerDataException("Of the customers known 30 days ago all ordered since, or none did.");
+        }
+
+        var metrics = new Dictionary<string, double>
+        {
+            ["auc"] = BinaryMetrics.Auc(scores, came),
+            ["ap"] = BinaryMetrics.AveragePrecision(scores, came),
+            ["customers"] = known.Length,
+            ["ordered"] = came.Average(one => one ? 1.0 : 0),
+            ["moneyOfBestTenth"] = MoneyOfBestTenth(known, predicted, cut),
+        };
+        if (model is not null)
+        {
+            metrics["expected"] = scores.Average();
+        }
+
+        return metrics;
+    }
+
+    // Share of all money since the cut that came from the tenth who are expected to spend most; a tenth by chance.
+    private static double MoneyOfBestTenth(
+        CustomerPast[] known, (double Buys, double Spends)[] predicted, long cut)
+    {
+        var spent = Array.ConvertAll(
+            known, past => past.Orders.Where(order => order.AtMs >= cut).Sum(order => order.Value));
+        var all = spent.Sum();
+        return all == 0 ? 0 : spent.Zip(predicted)
+            .OrderByDescending(one => one.Second.Spends).Take(known.Length / 10).Sum(one => one.First) / all;
+    }
+}
+
+internal sealed record PurchasesOptions : TrainerOptions;
+
+/// <summary>One row of the feature store's visits: an hour in which a customer was in the shop.</summary>
+internal sealed record VisitLine
+{
+    public required string CustomerId { get; init; }
+
+    /// <summary>Start of the hour.</summary>
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>From when on it was known whose it was.</summary>
+    public required DateTimeOffset KnownAt { get; init; }
+
+    public int Views { get; init; }
+
+    public int Carts { get; init; }
+
+    public int Searches { get; init; }
 }

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Ecom.Algorithms.Classification;
 
 /// <summary>A logistic regression as it is served: a term for each feature, against the mean of what was learnt from.
@@ -202,4 +204,17 @@ public sealed class LogisticTerms : IMarginModel
 
         return (mean, known == 0 ? 0 : Math.Sqrt(squares / known), 1 - (known / (double)Math.Max(1, count)));
     }
+}
+
+/// <summary>The term of a feature.</summary>
+/// <param name="Mean">Mean of the values learnt from.</param>
+/// <param name="Scale">Their standard deviation; 0 for a feature that never changed, which says nothing.</param>
+/// <param name="Weight">What each deviation above the mean adds to the log-odds.</param>
+/// <param name="Known">What is added because the value is there.</param>
+/// <param name="Missing">What is added when it is missing.</param>
+[StructLayout(LayoutKind.Auto)]
+public readonly record struct LogisticTerm(double Mean, double Scale, double Weight, double Known, double Missing)
+{
+    internal bool IsSound => double.IsFinite(Mean) && double.IsFinite(Scale) && Scale >= 0
+        && double.IsFinite(Weight) && double.IsFinite(Known) && double.IsFinite(Missing);
 }

@@ -13,6 +13,8 @@ public sealed class CustomerModel
 {
     private const string Format = "customer-model-1";
 
+    private const int Reasons = 3;
+
     /// <summary>For so many days it answers.</summary>
     public required int Days { get; init; }
 
@@ -69,8 +71,8 @@ public sealed class CustomerModel
             buys,
             buys <= 0.5 ? 0 : ofBuyer * Math.Exp(Spread * NormalDistribution.Quantile(1 - (0.5 / buys))),
             buys * ofBuyer * MeanFactor,
-            CustomerReasons.Of(row, terms),
-            CustomerReasons.Of(row, spending));
+            SelectReasons(row, terms),
+            SelectReasons(row, spending));
     }
 
     /// <summary>Probability to buy and mean spend, without the reasons, which take most of the time.</summary>
@@ -146,4 +148,50 @@ public sealed class CustomerModel
         var buys = 1 - Math.Pow(1 - usual, Season);
         return (usual, buys, Math.Exp(logSpend) * Season * usual / buys);
     }
+
+    /// <summary>The strongest first; values that say nearly the same count as one.</summary>
+    private static CustomerReason[] SelectReasons(ReadOnlySpan<float> row, ReadOnlySpan<double> contributions)
+    {
+        Span<double> weights = stackalloc double[row.Length];
+        weights.Clear();
+        for (var at = 0; at < row.Length; at++)
+        {
+            weights[CustomerRow.ReasonOf[at]] += contributions[at];
+        }
+
+        var reasons = new CustomerReason[Reasons];
+        for (var rank = 0; rank < Reasons; rank++)
+        {
+            var most = 0;
+            for (var at = 1; at < weights.Length; at++)
+            {
+                most = Math.Abs(weights[at]) > Math.Abs(weights[most]) ? at : most;
+            }
+
+            reasons[rank] = new CustomerReason(CustomerRow.Names[most], Math.Exp(row[most]) - 1, weights[most]);
+            weights[most] = 0;
+        }
+
+        return reasons;
+    }
 }
+
+/// <summary>What a customer will do within the days of the model.</summary>
+/// <param name="Buys">The probability that they order.</param>
+/// <param name="MedianSpend">They spend as likely more as less; 0 if they more likely buy nothing.</param>
+/// <param name="MeanSpend">What customers like them spend in the mean: take it for sums over customers.</param>
+/// <param name="WhyBuys">What weighs most in <paramref name="Buys"/>, the heaviest first.</param>
+/// <param name="WhySpend">What weighs most in <paramref name="MeanSpend"/>, the heaviest first.</param>
+public sealed record CustomerForecast(
+    double Buys,
+    double MedianSpend,
+    double MeanSpend,
+    IReadOnlyList<CustomerReason> WhyBuys,
+    IReadOnlyList<CustomerReason> WhySpend);
+
+/// <summary>Something about a customer that speaks for or against.</summary>
+/// <param name="Name">What, one of <see cref="CustomerRow.Names"/>.</param>
+/// <param name="Value">Their value of it.</param>
+/// <param name="Weight">What it adds to the log-odds, or to the logarithm of the spend, of an ordinary customer.
+/// </param>
+public readonly record struct CustomerReason(string Name, double Value, double Weight);

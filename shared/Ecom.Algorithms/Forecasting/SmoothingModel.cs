@@ -211,3 +211,16 @@ internal sealed class SmoothingModel
     /// <param name="Count">Values so far.</param>
     private readonly record struct State(double Level, double Slope, double Squares, double Logs, int Count);
 }
+
+/// <summary>How a part of a series acts on the rest.</summary>
+internal enum Component
+{
+    /// <summary>There is none.</summary>
+    None,
+
+    /// <summary>It is added.</summary>
+    Additive,
+
+    /// <summary>It is a factor; of a trend: it is added and fades.</summary>
+    Other,
+}

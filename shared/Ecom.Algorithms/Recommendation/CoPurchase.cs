@@ -64,7 +64,7 @@ public sealed class CoPurchase : IRecommender
             counts[item] = byItem.ItemsOf(item).Length;
         }
 
-        var (partners, together) = CoPurchaseCounting.Partners(units, byItem, counts, options, cancellation);
+        var (partners, together) = Partners(units, byItem, counts, options, cancellation);
         return new CoPurchase(ids, options.Unit, partners, together, counts, units.UserCount);
     }
 
@@ -138,4 +138,108 @@ public sealed class CoPurchase : IRecommender
         return new CoPurchase(
             itemIds, unit, partners, NeighbourRows.Read(reader, itemIds.Length), counts, total);
     }
+
+    /// <summary>The partners of each item with their measure, and the same rows with the counts as values.</summary>
+    /// <param name="units">Baskets × items, or customers × items.</param>
+    /// <param name="byItem">The same, transposed.</param>
+    /// <param name="counts">In how many units each item is.</param>
+    /// <param name="options">Settings.</param>
+    /// <param name="cancellation">Stops the count.</param>
+    private static (NeighbourRows Partners, NeighbourRows Together) Partners(
+        Interactions units,
+        Interactions byItem,
+        int[] counts,
+        CoPurchaseOptions options,
+        CancellationToken cancellation)
+    {
+        var partners = new ScoredItem[counts.Length][];
+        var together = new ScoredItem[counts.Length][];
+        var pairs = new int[counts.Length];
+        for (var item = 0; item < counts.Length; item++)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            var others = CountPairs(item, units, byItem, pairs);
+            var values = others.ConvertAll(other => Value(
+                new PairEvidence(pairs[other], counts[item], counts[other], units.UserCount), options));
+            var best = TopItems.Select([.. values], options.Neighbours, floor: 0, exclude: []);
+            partners[item] = Array.ConvertAll(best, one => one with { Item = others[one.Item] });
+            together[item] = Array.ConvertAll(partners[item], one => one with { Score = pairs[one.Item] });
+            others.ForEach(other => pairs[other] = 0);
+        }
+
+        return (NeighbourRows.Of(partners), NeighbourRows.Of(together));
+    }
+
+    // Fills the counts of an item's partners and answers who they are, ascending.
+    private static List<int> CountPairs(int item, Interactions units, Interactions byItem, int[] pairs)
+    {
+        var others = new List<int>();
+        foreach (var unit in byItem.ItemsOf(item))
+        {
+            foreach (var other in units.ItemsOf(unit))
+            {
+                if (other != item && pairs[other]++ == 0)
+                {
+                    others.Add(other);
+                }
+            }
+        }
+
+        others.Sort();
+        return others;
+    }
+
+    private static float Value(PairEvidence pair, CoPurchaseOptions options)
+    {
+        if (pair.Together < options.LeastTogether || pair.Lift <= 1)
+        {
+            return 0;
+        }
+
+        return (float)(options.Measure switch
+        {
+            CoPurchaseMeasure.Confidence => pair.Confidence,
+            CoPurchaseMeasure.Cosine => pair.Together / Math.Sqrt((double)pair.WithItem * pair.WithOther),
+            _ => pair.LogLikelihoodRatio,
+        });
+    }
+}
+
+/// <summary>Settings of <see cref="CoPurchase"/>.</summary>
+public sealed record CoPurchaseOptions
+{
+    /// <summary>What the rows of the data are. Default baskets.</summary>
+    public PurchaseUnit Unit { get; init; } = PurchaseUnit.Basket;
+
+    /// <summary>How partners are ranked. Default cosine.</summary>
+    public CoPurchaseMeasure Measure { get; init; } = CoPurchaseMeasure.Cosine;
+
+    /// <summary>A pair must have been taken together so often, at least 1. Default 2.</summary>
+    public int LeastTogether { get; init; } = 2;
+
+    /// <summary>Partners kept for each item, at least 1. Default 100.</summary>
+    public int Neighbours { get; init; } = 100;
+}
+
+/// <summary>By what the partners of an item are ranked.</summary>
+public enum CoPurchaseMeasure
+{
+    /// <summary>The share of baskets with the item that hold the other: favours what sells anyway.</summary>
+    Confidence,
+
+    /// <summary>Confidence over the root of the other's popularity (a cosine): between the two.</summary>
+    Cosine,
+
+    /// <summary>Log-likelihood ratio: how surely the two belong together.</summary>
+    LogLikelihood,
+}
+
+/// <summary>What "together" means.</summary>
+public enum PurchaseUnit
+{
+    /// <summary>Strict: in the same basket.</summary>
+    Basket,
+
+    /// <summary>Relaxed: by the same customer, at whatever time.</summary>
+    Customer,
 }

@@ -129,3 +129,106 @@ public static class KMeans
         private ReadOnlySpan<double> Point(int point) => points.AsSpan(point * dimensions, dimensions);
     }
 }
+
+/// <summary>Settings of <see cref="KMeans"/>.</summary>
+public sealed record KMeansOptions
+{
+    /// <summary>Number of clusters, at least 1; fewer come out when there are fewer distinct points.</summary>
+    public required int Clusters { get; init; }
+
+    /// <summary>Independent starts, of which the best is kept; at least 1. Default 20.</summary>
+    public int Restarts { get; init; } = 20;
+
+    /// <summary>Most Lloyd iterations of one start, at least 1. Default 300.</summary>
+    public int Iterations { get; init; } = 300;
+
+    /// <summary>Seed. Default 1.</summary>
+    public int Seed { get; init; } = 1;
+}
+
+/// <summary>A partition of points into clusters.</summary>
+public sealed record Clustering
+{
+    /// <summary>Centre of each cluster.</summary>
+    public required double[][] Centroids { get; init; }
+
+    /// <summary>Cluster of each point.</summary>
+    public required int[] Labels { get; init; }
+
+    /// <summary>Sum of the squared distances of all points to their centres.</summary>
+    public required double Inertia { get; init; }
+}
+
+/// <summary>k-means++: first centres, each drawn by its squared distance from those before it.</summary>
+internal sealed class KMeansStart(double[] points, int dimensions)
+{
+    private readonly int _count = points.Length / dimensions;
+
+    /// <summary>Copies of the chosen points; fewer than clusters if there are fewer distinct points.</summary>
+    public List<double[]> Centroids(int clusters, Random random)
+    {
+        var centroids = new List<double[]>();
+        if (_count == 0)
+        {
+            return centroids;
+        }
+
+        var nearest = new double[_count];
+        Array.Fill(nearest, double.PositiveInfinity);
+        var chosen = random.Next(_count);
+        while (true)
+        {
+            centroids.Add(Point(chosen).ToArray());
+            nearest = Nearer(nearest, chosen);
+            var total = nearest.Sum();
+            if (centroids.Count == clusters || total <= 0)
+            {
+                return centroids;
+            }
+
+            var (lowest, candidates) = (double.PositiveInfinity, 2 + (int)Math.Log(clusters));
+            for (var attempt = 0; attempt < candidates; attempt++)
+            {
+                var candidate = Draw(nearest, total, random);
+                var potential = Nearer(nearest, candidate).Sum();
+                if (potential < lowest)
+                {
+                    (chosen, lowest) = (candidate, potential);
+                }
+            }
+        }
+    }
+
+    private ReadOnlySpan<double> Point(int point) => points.AsSpan(point * dimensions, dimensions);
+
+    private double[] Nearer(double[] nearest, int centre)
+    {
+        var nearer = new double[_count];
+        for (var point = 0; point < _count; point++)
+        {
+            nearer[point] = Math.Min(nearest[point], Distance.Squared(Point(point), Point(centre)));
+        }
+
+        return nearer;
+    }
+
+    private static int Draw(double[] weights, double total, Random random)
+    {
+        var left = random.NextDouble() * total;
+        var last = 0;
+        for (var point = 0; point < weights.Length; point++)
+        {
+            if (weights[point] > 0)
+            {
+                last = point;
+                left -= weights[point];
+                if (left < 0)
+                {
+                    break;
+                }
+            }
+        }
+
+        return last;
+    }
+}

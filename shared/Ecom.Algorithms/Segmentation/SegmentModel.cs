@@ -55,7 +55,7 @@ public sealed record SegmentModel
             ],
             Choices = [.. fitted.Select(one => one.Choice)],
         };
-        return options.NewDays is { } days && rows.Count > 0 ? NewcomerSegment.AddTo(model, rows, days) : model;
+        return options.NewDays is { } days && rows.Count > 0 ? AddNewcomerSegment(model, rows, days) : model;
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
@@ -119,4 +119,79 @@ public sealed record SegmentModel
         model.Scaling is { Means.Length: RfmScaling.Dimensions, Deviations.Length: RfmScaling.Dimensions }
         && model.Segments.All(segment => segment.Centroid is { Length: RfmScaling.Dimensions })
         && (model.NewDays is null || model.Segments.Any(IsNew));
+
+    // Sets new customers apart, and sees to it that there is a true name for everybody else, and one for good customers
+    // who stay away. Other segments without customers are left out, unless all customers are new.
+    private static SegmentModel AddNewcomerSegment(
+        SegmentModel clustered, IReadOnlyCollection<RfmValues> rows, int days)
+    {
+        RfmValues[] fresh = [.. rows.Where(row => row.AgeDays <= days)];
+        var centre = fresh.Length == 0
+            ? SegmentNames.PositionOf(SegmentNames.New)
+            : [.. Enumerable.Range(0, RfmScaling.Dimensions).Select(
+                axis => fresh.Average(row => clustered.Scaling.Transform(row)[axis]))];
+        var names = clustered.Segments.Select(segment => segment.Name).ToHashSet();
+        string[][] needed = [SegmentNames.OfAnyActive, SegmentNames.OfAnyLapsed, [SegmentNames.AtRisk]];
+        var added = needed.Where(any => !any.Any(names.Contains)).Select(any => any[0]).ToArray();
+        var model = clustered with
+        {
+            NewDays = days,
+            LapsedDays = Math.Max(days + 1, (int)Math.Ceiling(Math.Exp(clustered.Scaling.Means[0]) - 1)),
+            Segments =
+            [
+                new Segment(SegmentNames.New, centre, fresh.Length),
+                .. clustered.Segments.Where(segment => !IsNew(segment))
+                    .Concat(added.Select(name => new Segment(name, SegmentNames.PositionOf(name), 0)))
+                    .OrderBy(segment => segment.Centroid[0]),
+            ],
+        };
+        var sizes = rows.CountBy(row => model.Assign(row).Name).ToDictionary();
+        return model with
+        {
+            Segments =
+            [
+                .. model.Segments
+                    .Select(segment => segment with { Customers = sizes.GetValueOrDefault(segment.Name) })
+                    .Where(segment => segment.Customers > 0 || fresh.Length == rows.Count || IsNew(segment)
+                        || needed.Any(any => any.Contains(segment.Name))),
+            ],
+        };
+    }
 }
+
+/// <summary>How <see cref="SegmentModel.Train"/> works.</summary>
+public sealed record SegmentModelOptions
+{
+    /// <summary>Fewest segments to try, at least 2. Default 3.</summary>
+    public int Fewest { get; init; } = 3;
+
+    /// <summary>Most segments to try, at most <see cref="SegmentNames.MaximumCount"/>. Default 8.</summary>
+    public int Most { get; init; } = 8;
+
+    /// <summary>Customers among whom the silhouette is measured. Default 2,000.</summary>
+    public int SilhouetteSample { get; init; } = 2_000;
+
+    /// <summary>Independent starts of k-means for each number of segments. Default 20.</summary>
+    public int Restarts { get; init; } = 20;
+
+    /// <summary>
+    /// Days from the first order on in which a customer is new, whatever else they did. Null, the default: names go by
+    /// recency, frequency and money alone.
+    /// </summary>
+    public int? NewDays { get; init; }
+
+    /// <summary>Seed. Default 1.</summary>
+    public int Seed { get; init; } = 1;
+}
+
+/// <summary>One segment of customers.</summary>
+/// <param name="Name">Unique within the model, for example "Champions".</param>
+/// <param name="Centroid">z-scores of recency, frequency, monetary.</param>
+/// <param name="Customers">Customers of the training data in it.</param>
+public sealed record Segment(string Name, double[] Centroid, int Customers);
+
+/// <summary>What one number of segments achieved.</summary>
+/// <param name="Segments">Number of segments.</param>
+/// <param name="Inertia">Sum of squared distances; comparable at equal numbers only.</param>
+/// <param name="Silhouette">Mean silhouette in [-1, 1]; the highest is chosen.</param>
+public sealed record SegmentChoice(int Segments, double Inertia, double Silhouette);

@@ -92,7 +92,7 @@ public static class ExpressionText
                 text.Append(Shown(number.Value));
                 break;
             case TextLiteral literal:
-                QuotedText.Write(text, literal.Value);
+                WriteQuoted(text, literal.Value);
                 break;
             case BooleanLiteral boolean:
                 text.Append(boolean.Value ? "true" : "false");
@@ -118,7 +118,7 @@ public static class ExpressionText
         }
 
         text.Append("list(");
-        QuotedText.Write(text, membership.List!);
+        WriteQuoted(text, membership.List!);
         text.Append(')');
     }
 
@@ -137,5 +137,25 @@ public static class ExpressionText
         Write(text, left, leastLeft);
         text.Append(' ').Append(symbol).Append(' ');
         Write(text, right, leastRight);
+    }
+
+    private static void WriteQuoted(StringBuilder text, string value)
+    {
+        text.Append('"');
+        foreach (var character in value)
+        {
+            _ = character switch
+            {
+                '"' => text.Append("\\\""),
+                '\\' => text.Append("\\\\"),
+                '\n' => text.Append("\\n"),
+                '\r' => text.Append("\\r"),
+                '\t' => text.Append("\\t"),
+                < ' ' => text.Append(CultureInfo.InvariantCulture, $"\\u{(int)character:x4}"),
+                _ => text.Append(character),
+            };
+        }
+
+        text.Append('"');
     }
 }

@@ -53,7 +53,7 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
             var recipe = recipes[at];
             var like = Enumerable.Range(0, at).FirstOrDefault(other => recipe.HasDirectionsOf(recipes[other]), -1);
             fitted[at] = like >= 0 && fitted[like] is SpectralFilter filter
-                ? filter.With(RecipeOptions.Spectrum(recipe, threads, seed))
+                ? filter.With(SpectrumOptions(recipe, threads, seed))
                 : recipe.Fit(data, threads, seed, cancellation);
         }
 
@@ -61,7 +61,7 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
     }
 
     private bool HasDirectionsOf(Recipe other) => Kind == SpectralFilter.KindName && Kind == other.Kind
-        && RecipeOptions.Spectrum(this, 1, 0).Rank == RecipeOptions.Spectrum(other, 1, 0).Rank;
+        && SpectrumOptions(this, 1, 0).Rank == SpectrumOptions(other, 1, 0).Rank;
 
     private IRecommender FitOne(TrainingSet data, int threads, int seed, CancellationToken cancellation)
     {
@@ -69,18 +69,18 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
         {
             Popularity.KindName => Popularity.Fit(data.Matrix, data.ItemIds),
             ItemNeighbours.KindName => ItemNeighbours.Fit(
-                data.Matrix, data.ItemIds, RecipeOptions.Neighbours(this, threads), cancellation),
+                data.Matrix, data.ItemIds, NeighbourOptions(this, threads), cancellation),
             RandomWalk.KindName => RandomWalk.Fit(
-                data.Matrix, data.ItemIds, RecipeOptions.Walk(this, threads), cancellation),
-            UserNeighbours.KindName => UserNeighbours.Fit(data.Matrix, data.ItemIds, RecipeOptions.Users(this)),
+                data.Matrix, data.ItemIds, WalkOptions(this, threads), cancellation),
+            UserNeighbours.KindName => UserNeighbours.Fit(data.Matrix, data.ItemIds, UserOptions(this)),
             PairwiseRanking.KindName => PairwiseRanking.Fit(
-                data.Matrix, data.ItemIds, RecipeOptions.Pairs(this, seed), cancellation),
+                data.Matrix, data.ItemIds, PairOptions(this, seed), cancellation),
             LinearAutoencoder.KindName => LinearAutoencoder.Fit(
-                data.Matrix, data.ItemIds, RecipeOptions.Autoencoder(this, threads), cancellation),
+                data.Matrix, data.ItemIds, AutoencoderOptions(this, threads), cancellation),
             AlternatingLeastSquares.KindName => AlternatingLeastSquares.Fit(
-                data.Matrix, data.ItemIds, RecipeOptions.Factors(this, threads, seed), cancellation),
+                data.Matrix, data.ItemIds, FactorOptions(this, threads, seed), cancellation),
             SpectralFilter.KindName => SpectralFilter.Fit(
-                data.Matrix, data.ItemIds, RecipeOptions.Spectrum(this, threads, seed), cancellation),
+                data.Matrix, data.ItemIds, SpectrumOptions(this, threads, seed), cancellation),
             ContentSimilarity.KindName => ContentSimilarity.Fit(
                 data.Attributes ?? throw new ArgumentException("Nothing is known of the items.", nameof(data)),
                 data.ItemIds),
@@ -99,4 +99,63 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
         this with { Parameters = new Dictionary<string, double>(Parameters) { [name] = value } };
 
     internal double Value(string name, double missing) => Parameters.GetValueOrDefault(name, missing);
+
+    private static ItemNeighboursOptions NeighbourOptions(Recipe recipe, int threads) => new()
+    {
+        Weighting = (NeighbourWeighting)(int)recipe.Value("weighting", (int)NeighbourWeighting.TfIdf),
+        Neighbours = (int)recipe.Value("neighbours", 100),
+        Shrinkage = recipe.Value("shrinkage", 0),
+        Threads = threads,
+    };
+
+    private static UserNeighboursOptions UserOptions(Recipe recipe) => new()
+    {
+        Neighbours = (int)recipe.Value("neighbours", 200),
+        Shrinkage = (float)recipe.Value("shrinkage", 5),
+    };
+
+    private static PairwiseRankingOptions PairOptions(Recipe recipe, int seed) => new()
+    {
+        Factors = (int)recipe.Value("factors", 64),
+        LearningRate = (float)recipe.Value("rate", 0.05),
+        Regularisation = (float)recipe.Value("regularisation", 0.01),
+        Epochs = (int)recipe.Value("epochs", 60),
+        Seed = seed,
+    };
+
+    private static RandomWalkOptions WalkOptions(Recipe recipe, int threads) => new()
+    {
+        Alpha = recipe.Value("alpha", 0.7),
+        UserAlpha = recipe.Parameters.TryGetValue("userAlpha", out var user) ? user : null,
+        Beta = recipe.Value("beta", 0.5),
+        Neighbours = (int)recipe.Value("neighbours", 200),
+        Threads = threads,
+    };
+
+    private static LinearAutoencoderOptions AutoencoderOptions(Recipe recipe, int threads) => new()
+    {
+        Regularisation = (float)recipe.Value("regularisation", 500),
+        Dropout = (float)recipe.Value("dropout", 0),
+        Threads = threads,
+    };
+
+    private static AlternatingLeastSquaresOptions FactorOptions(Recipe recipe, int threads, int seed) => new()
+    {
+        Factors = (int)recipe.Value("factors", 64),
+        Regularisation = (float)recipe.Value("regularisation", 0.003),
+        UnobservedWeight = (float)recipe.Value("unobserved", 0.1),
+        FrequencyExponent = (float)recipe.Value("exponent", 1),
+        Iterations = (int)recipe.Value("iterations", 12),
+        Seed = seed + (int)recipe.Value("seed", 0),
+        Threads = threads,
+    };
+
+    private static SpectralFilterOptions SpectrumOptions(Recipe recipe, int threads, int seed) => new()
+    {
+        Rank = (int)recipe.Value("rank", 256),
+        Power = (float)recipe.Value("power", 0),
+        DegreeExponent = (float)recipe.Value("exponent", 0.5),
+        Seed = seed,
+        Threads = threads,
+    };
 }

@@ -1,3 +1,0 @@
-namespace Ecom.Training.Trainers;
-
-internal sealed record PurchasesOptions : TrainerOptions;
