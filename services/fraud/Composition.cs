@@ -5,6 +5,7 @@ using Ecom.Features.Payments;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Endpoints;
 using Ecom.Fraud.Jobs;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
@@ -71,6 +72,7 @@ internal static class Composition
     {
         app.MapServiceDefaults();
         app.Use(PlainText.CheckAsync);
+        app.MapScreening();
         app.MapDecisions();
         app.MapAlerts();
         app.MapStream();
@@ -123,6 +125,8 @@ internal static class Composition
         services.AddSingleton<VectorStore>();
         services.AddSingleton<DecisionWriter>();
         services.AddSingleton<DecisionStore>();
+        services.AddSingleton<FeatureReader>();
+        services.AddSingleton<FraudEngine>();
         services.AddSingleton<DecisionVerification>();
         services.AddSingleton<FeatureWriter>();
         services.AddSingleton<RecentChanges>();

@@ -1,4 +1,5 @@
 using Ecom.Contracts.Payments;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Messaging;
 using MassTransit;
@@ -7,10 +8,10 @@ namespace Ecom.Fraud.Consumers;
 
 /// <summary>Decides a payment. Idempotent: the payment's own row tells that it was decided.</summary>
 [Gathered(InBundles = true)]
-internal sealed class PaymentAttemptedConsumer(DecisionStore decisions, ImportQueue imports)
+internal sealed class PaymentAttemptedConsumer(FraudEngine engine, ImportQueue imports)
     : IConsumer<PaymentAttempted>
 {
     public Task Consume(ConsumeContext<PaymentAttempted> context) => context.Message.Backfill
         ? imports.AddAsync(InboxEntry.Of(context, context.Message.EventId), context.Message, context.CancellationToken)
-        : decisions.DecideAsync(context.Message, Arrival.Bus, context.CancellationToken);
+        : engine.DecideAsync(context.Message, Arrival.Bus, context.CancellationToken);
 }

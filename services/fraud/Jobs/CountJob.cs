@@ -9,7 +9,7 @@ namespace Ecom.Fraud.Jobs;
 /// </summary>
 internal sealed class CountJob(
     PaymentLedger ledger,
-    DecisionStore decisions,
+    DecisionWriter decisions,
     RecentChanges recent,
     TimeProvider clock,
     Leases leases,

@@ -1,5 +1,6 @@
 using Ecom.Features;
 using Ecom.Fraud.Imports;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.ServiceDefaults.Messaging.Failures;
@@ -19,7 +20,7 @@ internal sealed class ImportJob(
     ImportQueue queue,
     FeatureSet set,
     FeatureWriter writer,
-    DecisionStore decisions,
+    FraudEngine engine,
     LabelStore labels,
     LabelState labelState,
     Generations generations,
@@ -122,7 +123,7 @@ internal sealed class ImportJob(
 
         if (round.Select(step => step.Payment).OfType<PendingPayment>().ToArray() is { Length: > 0 } payments)
         {
-            await decisions.DecideTogetherAsync(payments, cancellation);
+            await engine.DecideTogetherAsync(payments, cancellation);
         }
     }
 }

@@ -22,21 +22,6 @@ internal sealed record EntityList
 
     /// <summary>Entries that have not expired.</summary>
     public required long Entries { get; init; }
-
-    /// <summary>What the list does by itself, as a rule.</summary>
-    public NamedRule ToRule() => new()
-    {
-        // Alerts see by the first word what a reason is about.
-        Code = $"{Entity}_list:{Name}",
-        Version = 0,
-        Rule = new RuleDefinition
-        {
-            When = $"{Entity} in list(\"{Name}\")",
-            Weight = Action == RuleAction.Block ? 1 : 0,
-            Action = Action ?? RuleAction.Score,
-            Text = $"The {Entity.Replace('_', ' ')} is on the list {Name}.",
-        },
-    };
 }
 
 /// <summary>A value on a list.</summary>

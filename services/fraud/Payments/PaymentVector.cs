@@ -2,7 +2,6 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Rings;
-using Ecom.Fraud.Rules;
 using Ecom.ServiceDefaults.Tables;
 
 namespace Ecom.Fraud.Payments;
@@ -18,6 +17,15 @@ internal static class PaymentVector
     public const string BillingCountryDiffers = "billing_country_differs_from_card";
     public const string ShippingCountryDiffers = "shipping_country_differs_from_billing";
     public const string NewCustomer = "customer_is_new";
+
+    /// <summary>The name under which rules see the model's fraud probability. It is not part of the vector.</summary>
+    public const string ModelScore = "model_score";
+
+    /// <summary>The name under which rules see the model's anomaly score. It is not part of the vector.</summary>
+    public const string ModelAnomaly = "model_anomaly";
+
+    /// <summary>The amount in euros up to which a payment counts as small.</summary>
+    public const long SmallAmount = 20;
 
     private static readonly EntityKind[] _kinds =
     [
@@ -41,7 +49,7 @@ internal static class PaymentVector
             EventId = PaymentIds.Attempt(payment.PaymentId),
             Source = payment.Source with { IsBot = false },
         })[0];
-        var small = DefaultRules.SmallAmount * Currencies.MinorUnitsOfEuro(payment.Amount.BaseCurrency);
+        var small = SmallAmount * Currencies.MinorUnitsOfEuro(payment.Amount.BaseCurrency);
         return small == attempt.SmallAmount ? attempt : attempt with { SmallAmount = small };
     }
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Ecom.Fraud.Endpoints;
-using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Privacy;
 using Microsoft.AspNetCore.Http.Json;
@@ -28,7 +27,7 @@ internal static class Rehearsal
 
         var request = AssessBody.Of(body, json).Request!;
         _ = request.Problems(currency, personal, now);
-        var decision = await services.GetRequiredService<DecisionStore>()
+        var decision = await services.GetRequiredService<FraudEngine>()
             .PreviewAsync(request.ToPayment(currency, personal, now), cancellation);
         await JsonSerializer.SerializeAsync(Stream.Null, DecisionResponse.Of(decision), json, cancellation);
     }

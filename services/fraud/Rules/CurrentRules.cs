@@ -58,7 +58,7 @@ internal sealed partial class CurrentRules(
             BlockAt = options.Value.BlockAt,
             Currency = currency,
             Evidence = DefaultRules.Evidence,
-            Rules = [.. live["active"], .. known.Where(list => list.Action is not null).Select(list => list.ToRule())],
+            Rules = [.. live["active"], .. known.Where(list => list.Action is not null).Select(NamedRule.FromList)],
         });
         if (active.Version != _now?.Active.Version)
         {

@@ -11,7 +11,6 @@ namespace Ecom.Fraud.Rules;
 internal static class DefaultRules
 {
     // Euros.
-    public const long SmallAmount = 20;
     private const long NotCheapAmount = 100;
     private const long DearAmount = 200;
     private const long VeryDearAmount = 300;
@@ -114,7 +113,7 @@ internal static class DefaultRules
         ["shop_card_testing"] = Rule(
             "shop_small_failures_10m >= 8 and shop_small_failures_10m * 3 >= shop_small_payments_10m"
             + " and (shop_failures_10m - shop_small_failures_10m) * 4 <= shop_payments_10m - shop_small_payments_10m"
-            + $" and amount <= {SmallAmount * euro} and {Stranger}", 0.6,
+            + $" and amount <= {PaymentVector.SmallAmount * euro} and {Stranger}", 0.6,
             "{value} small payments in the shop were refused by the banks within 10 minutes: cards are being tested.",
             RuleAction.Review),
     };
@@ -198,7 +197,7 @@ internal static class DefaultRules
         ["card_abroad_new_customer"] = Rule(
             $"{PaymentVector.NewCustomer} >= 1 and {PaymentVector.ShippingCountryDiffers} >= 1", 0.35,
             "New customer; bill to {billing_country}, goods to {shipping_country}."),
-        ["anomaly"] = Rule($"{RuleSchema.ModelAnomaly} >= 0.999", 0.3,
+        ["anomaly"] = Rule($"{PaymentVector.ModelAnomaly} >= 0.999", 0.3,
             "Hardly any known payment is as unusual as this one."),
         ["impossible_travel"] = Rule("customer_travel_kmh_1d >= 1000 and customer_travel_km_1d >= 1500", 0.4,
             "The customer would have had to travel {customer_travel_km_1d} km at {value} km/h."),

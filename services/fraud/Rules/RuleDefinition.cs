@@ -1,3 +1,4 @@
+using Ecom.Fraud.Lists;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
 
@@ -66,4 +67,19 @@ internal sealed record NamedRule
 
     /// <summary>As decisions name a shadow rule that held.</summary>
     public string Name => $"{Code}@{Version}";
+
+    /// <summary>Creates the rule that applies a list's own action.</summary>
+    public static NamedRule FromList(EntityList list) => new()
+    {
+        // The first word of the code tells alerts which entity the reason is about.
+        Code = $"{list.Entity}_list:{list.Name}",
+        Version = 0,
+        Rule = new RuleDefinition
+        {
+            When = $"{list.Entity} in list(\"{list.Name}\")",
+            Weight = list.Action == RuleAction.Block ? 1 : 0,
+            Action = list.Action ?? RuleAction.Score,
+            Text = $"The {list.Entity.Replace('_', ' ')} is on the list {list.Name}.",
+        },
+    };
 }

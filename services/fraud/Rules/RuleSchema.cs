@@ -8,16 +8,10 @@ namespace Ecom.Fraud.Rules;
 /// <summary>The features of payments as the language of rules knows them.</summary>
 internal static class RuleSchema
 {
-    /// <summary>The probability of fraud that the model gives; missing while rules decide alone.</summary>
-    public const string ModelScore = "model_score";
-
-    /// <summary>The share of the known payments that are less odd; missing likewise.</summary>
-    public const string ModelAnomaly = "model_anomaly";
-
     /// <summary>Reads and checks rules over payments.</summary>
     public static RuleLanguage Language { get; } = new(new FeatureSchema(
     [
-        .. PaymentVector.Names.Append(ModelScore).Append(ModelAnomaly)
+        .. PaymentVector.Names.Append(PaymentVector.ModelScore).Append(PaymentVector.ModelAnomaly)
             .Select(name => KeyValuePair.Create(name, RuleType.Number)),
         .. PaymentFacts.TextNames.Select(name => KeyValuePair.Create(name, RuleType.Text)),
     ]));
@@ -35,7 +29,7 @@ internal static class RuleSchema
 
     /// <summary>Whether a feature is stored in a payment's vector; texts and the model's opinion are not.</summary>
     public static bool IsOfVector(string name) =>
-        name is not (ModelScore or ModelAnomaly) && !PaymentFacts.TextNames.Contains(name);
+        name is not (PaymentVector.ModelScore or PaymentVector.ModelAnomaly) && !PaymentFacts.TextNames.Contains(name);
 
     /// <summary>Facts in the slots of the schema.</summary>
     public static FactSlots SlotsOf(PaymentFacts facts) => SlotsOf(facts, Language.Schema);
@@ -70,8 +64,8 @@ internal static class RuleSchema
 
     private static double? NumberOf(PaymentFacts facts, string name) => name switch
     {
-        ModelScore => facts.Opinion?.Score,
-        ModelAnomaly => facts.Opinion?.Anomaly,
+        PaymentVector.ModelScore => facts.Opinion?.Score,
+        PaymentVector.ModelAnomaly => facts.Opinion?.Anomaly,
         _ => facts.Vector.GetValueOrDefault(name),
     };
 

@@ -47,26 +47,3 @@ internal sealed record StoredRule
         Rule = new RuleDefinition { When = When, Weight = Weight, Action = Action, Text = Text },
     };
 }
-
-/// <summary>What became of a wish to change a rule or list.</summary>
-/// <param name="Changed">As it is now; null if there is none of the name, or the change was refused.</param>
-/// <param name="Refusal">Why not; null if there is none of the name, or it was changed.</param>
-internal readonly record struct ChangeResult<T>(T? Changed, string? Refusal = null)
-    where T : class;
-
-/// <summary>A change of a rule or list.</summary>
-internal sealed record RuleChange
-{
-    public required long Position { get; init; }
-
-    /// <summary>The version that it is about; null for lists.</summary>
-    public required int? Version { get; init; }
-
-    /// <summary>What happened: drafted, shadowed, activated, retired, rolled back; added, removed.</summary>
-    public required string Change { get; init; }
-
-    /// <summary>Client of the key that did it.</summary>
-    public required string ChangedBy { get; init; }
-
-    public required DateTimeOffset ChangedAt { get; init; }
-}

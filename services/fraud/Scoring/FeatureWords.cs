@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Ecom.Fraud.Rules;
+using Ecom.Fraud.Payments;
 
 namespace Ecom.Fraud.Scoring;
 
@@ -147,9 +147,9 @@ internal static partial class FeatureWords
         ["gift_card_share"] = ("from 0 to 1", "Share of the amount that is for gift cards."),
         ["goods_units"] = ("number", "Number of units paid for."),
         ["ring_age"] = ("seconds", "Time since customers first shared devices, cards or internet connections."),
-        [RuleSchema.ModelScore] = ("from 0 to 1",
+        [PaymentVector.ModelScore] = ("from 0 to 1",
             "Probability of fraud by the model; missing while rules decide alone."),
-        [RuleSchema.ModelAnomaly] = ("from 0 to 1",
+        [PaymentVector.ModelAnomaly] = ("from 0 to 1",
             "Share of the known payments that are less unusual; missing while rules decide alone."),
         ["card"] = (null, "The card, as a hash: use it with a list of cards."),
         ["card_scheme"] = (null, "Scheme of the card in lower case, such as visa."),

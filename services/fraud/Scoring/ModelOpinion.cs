@@ -18,3 +18,10 @@ internal sealed record ModelOpinion
     /// <summary>What costs least by that score and the policy.</summary>
     public required FraudDecision Decision { get; init; }
 }
+
+/// <summary>How reasons of a model are named.</summary>
+internal static class ModelReasons
+{
+    /// <summary>Start of the code of a model's reason; the name of the feature follows.</summary>
+    public const string Prefix = "model:";
+}

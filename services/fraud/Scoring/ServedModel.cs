@@ -97,10 +97,3 @@ internal sealed class Assessment(ModelOpinion opinion, ServedModel model, float[
     /// <summary>Reasons, strongest first.</summary>
     public IReadOnlyList<FraudReason> Reasons() => model.ReasonsOf(row, contributions);
 }
-
-/// <summary>How reasons of a model are named.</summary>
-internal static class ModelReasons
-{
-    /// <summary>Start of the code of a model's reason; the name of the feature follows.</summary>
-    public const string Prefix = "model:";
-}

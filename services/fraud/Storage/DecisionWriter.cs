@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Ecom.Contracts.Fraud;
+using Ecom.Contracts.Payments;
 using Ecom.Features.Online;
 using Ecom.Fraud.Rings;
 using Ecom.ServiceDefaults.Messaging;
@@ -12,6 +13,8 @@ namespace Ecom.Fraud.Storage;
 /// <summary>Stores decisions with all that follows from them, then counts their payments in Redis.</summary>
 /// <remarks>Under the locks of the payments, on the connection that holds them.</remarks>
 internal sealed class DecisionWriter(
+    NpgsqlDataSource database,
+    DecisionStore decisions,
     OnlineFeatures online,
     RingStore rings,
     VectorStore vectors,
@@ -21,10 +24,57 @@ internal sealed class DecisionWriter(
     TimeProvider clock)
 {
     /// <summary>
+    /// Locks payments, calls <paramref name="evaluate"/> for those without a stored decision, stores the new decisions
+    /// and counts the payments.
+    /// </summary>
+    public async Task WriteOnceAsync(
+        IReadOnlyList<PendingPayment> round,
+        Func<IReadOnlyList<PendingPayment>, CancellationToken, Task> evaluate,
+        CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        try
+        {
+            await decisions.LockAndLoadAsync(connection, round, cancellation);
+            PendingPayment[] undecided = [.. round.Where(pending => pending.Decision is null)];
+            if (undecided.Length > 0)
+            {
+                await evaluate(undecided, cancellation);
+                await StoreAsync(connection, [.. undecided.Where(pending => !pending.IsStrangers)], cancellation);
+            }
+
+            await CountAsync(connection, [.. round.Where(pending => !pending.IsStrangers)], cancellation);
+        }
+        catch
+        {
+            await Locks.AbandonAsync(connection);
+            throw;
+        }
+    }
+
+    /// <summary>Counts a payment that was decided and maybe not counted, under the same locks.</summary>
+    public async Task CountAsync(PaymentAttempted payment, CancellationToken cancellation)
+    {
+        var pending = new PendingPayment(payment, Arrival.Bus);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        try
+        {
+            // Erased meanwhile, if it is gone.
+            await decisions.LockAndLoadAsync(connection, [pending], cancellation);
+            await CountAsync(connection, [pending], cancellation);
+        }
+        catch
+        {
+            await Locks.AbandonAsync(connection);
+            throw;
+        }
+    }
+
+    /// <summary>
     /// Stores decisions: all that raise nothing and change no ring in one transaction and round trip, each other one in
     /// a transaction of its own, because of further locks. Each knows its alert afterwards.
     /// </summary>
-    public async Task StoreAsync(
+    private async Task StoreAsync(
         NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var apart = round.ToLookup(pending => Raises(pending) || pending.Ring is { Changes: true });
@@ -55,7 +105,7 @@ internal sealed class DecisionWriter(
     /// The outcome has an id of its own: it may be known only at the second arrival. It is stored before it is
     /// counted, so that a crash in between leaves what the count job, and a rebuild, need.
     /// </remarks>
-    public async Task CountAsync(
+    private async Task CountAsync(
         NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var counted = new List<CountedPayment>();

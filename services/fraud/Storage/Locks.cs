@@ -3,7 +3,6 @@ using System.Data;
 using System.Security.Cryptography;
 using System.Text;
 using Ecom.Features;
-using Ecom.Fraud.Payments;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -23,10 +22,8 @@ internal static class Locks
     private static readonly long _rings = KeyOf("rings");
 
     /// <summary>Keys of a payment and of the entities that no other payment may change while it is decided.</summary>
-    public static IEnumerable<long> KeysOf(string paymentId, ShopEvent payment) =>
-        PaymentVector.LockedOf(payment)
-            .Select(entity => KeyOf($"{entity.Kind}:{entity.Id}"))
-            .Append(KeyOf($"payment:{paymentId}"));
+    public static IEnumerable<long> KeysOf(string paymentId, IEnumerable<EntityKey> entities) =>
+        entities.Select(entity => KeyOf($"{entity.Kind}:{entity.Id}")).Append(KeyOf($"payment:{paymentId}"));
 
     /// <summary>
     /// Adds to a batch: begins a transaction, and waits until no other writer holds one of the keys and no erasure

@@ -16,7 +16,7 @@ internal sealed class PendingPayment
         Payment = payment with { AttemptedAt = StoredTime.Of(payment.AttemptedAt) };
         Arrival = arrival;
         Event = PaymentVector.EventOf(Payment);
-        LockKeys = [.. Locks.KeysOf(payment.PaymentId, Event)];
+        LockKeys = [.. Locks.KeysOf(payment.PaymentId, PaymentVector.LockedOf(Event))];
         Trace = Activity.Current is { Recorded: true } current ? current : null;
     }
 

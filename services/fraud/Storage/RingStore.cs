@@ -1,3 +1,4 @@
+using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Fraud.Rings;
 using Ecom.ServiceDefaults.Storage;
@@ -29,9 +30,9 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
 
     /// <summary>Adds to a batch: what would payments, that share no lock, do to the rings?</summary>
     /// <returns>Reads the answer, when the reader stands before it.</returns>
-    public RingQuestion Ask(NpgsqlBatch batch, IEnumerable<PendingPayment> round) => RingQuestion.Ask(
+    public RingQuestion Ask(NpgsqlBatch batch, IEnumerable<PaymentAttempted> payments) => RingQuestion.Ask(
         batch,
-        [.. round.Select(pending => RingPayment.Of(pending.Payment, _options)).OfType<RingPayment>()],
+        [.. payments.Select(payment => RingPayment.Of(payment, _options)).OfType<RingPayment>()],
         _options);
 
     /// <summary>

@@ -1,4 +1,3 @@
-using Ecom.Fraud.Rules;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -59,4 +58,27 @@ internal sealed class RuleChanges(NpgsqlDataSource database, TimeProvider clock)
         return connection.ExecuteAsync(
             Sql, new { what.Subject, what.Name, what.Version, how.Change, how.By, how.At }, cancellation);
     }
+}
+
+/// <summary>What became of a wish to change a rule or list.</summary>
+/// <param name="Changed">As it is now; null if there is none of the name, or the change was refused.</param>
+/// <param name="Refusal">Why not; null if there is none of the name, or it was changed.</param>
+internal readonly record struct ChangeResult<T>(T? Changed, string? Refusal = null)
+    where T : class;
+
+/// <summary>A change of a rule or list.</summary>
+internal sealed record RuleChange
+{
+    public required long Position { get; init; }
+
+    /// <summary>The version that it is about; null for lists.</summary>
+    public required int? Version { get; init; }
+
+    /// <summary>What happened: drafted, shadowed, activated, retired, rolled back; added, removed.</summary>
+    public required string Change { get; init; }
+
+    /// <summary>Client of the key that did it.</summary>
+    public required string ChangedBy { get; init; }
+
+    public required DateTimeOffset ChangedAt { get; init; }
 }

@@ -7,6 +7,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Endpoints;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Keys;
@@ -315,7 +316,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     }
 
     private Task<Decision> DecideAsync(PaymentAttempted payment, int replica = 0) =>
-        (replica % 2 == 0 ? fixture.First : fixture.Second).Services.GetRequiredService<DecisionStore>()
+        (replica % 2 == 0 ? fixture.First : fixture.Second).Services.GetRequiredService<FraudEngine>()
             .DecideAsync(payment, Arrival.Bus, CancellationToken.None);
 
     private async Task EraseAsync(string customer)

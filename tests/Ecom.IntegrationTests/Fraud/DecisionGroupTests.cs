@@ -1,6 +1,7 @@
 using Dapper;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -14,7 +15,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
 {
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow().AddMinutes(-30);
 
-    private DecisionStore Decisions => fixture.First.Services.GetRequiredService<DecisionStore>();
+    private FraudEngine Engine => fixture.First.Services.GetRequiredService<FraudEngine>();
 
     [Fact]
     public async Task Payments_of_one_device_see_those_before_them()
@@ -39,7 +40,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
                 Payment("domain", i) with { EmailDomain = "group.example" }, Arrival.Bus)),
         ];
 
-        await Decisions.DecideTogetherAsync(group, default);
+        await Engine.DecideTogetherAsync(group, default);
 
         Assert.Equal([0, 1, 2, 3, 4], group.Select(one => one.Decision!.Vector["email_domain_payments_1d"]!.Value));
     }
@@ -91,7 +92,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
         {
             try
             {
-                return await Decisions.DecideAsync(payment, Arrival.Bus, CancellationToken.None);
+                return await Engine.DecideAsync(payment, Arrival.Bus, CancellationToken.None);
             }
             catch (PostgresException)
             {

@@ -267,7 +267,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         await FollowOnceAsync();
         var listed = FraudFixture.Payment("next", "c40", "other", _now);
 
-        await AssertCheapAsync<DecisionStore>(async decisions =>
+        await AssertCheapAsync<FraudEngine>(async decisions =>
             Assert.NotNull((await decisions.DecideAsync(listed, Arrival.Request, default)).AlertId));
     }
 
@@ -280,7 +280,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         foreach (var (number, customer) in new[] { Many * 3 / 2, 39, 39, (2 * Many) - 1 }.Index())
         {
             var payment = FraudFixture.Payment($"next-{number}", $"c{customer}", $"d{customer / 2}", _now);
-            await AssertCheapAsync<DecisionStore>(
+            await AssertCheapAsync<FraudEngine>(
                 decisions => decisions.DecideAsync(payment, Arrival.Request, default), $"payment of c{customer}");
         }
 

@@ -29,7 +29,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
 
     private readonly HttpClient _client = fixture.First.CreateClient(Scopes.Fraud);
 
-    private DecisionStore Decisions => fixture.First.Services.GetRequiredService<DecisionStore>();
+    private FraudEngine Engine => fixture.First.Services.GetRequiredService<FraudEngine>();
 
     private LabelStore Labels => fixture.First.Services.GetRequiredService<LabelStore>();
 
@@ -42,7 +42,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         for (var i = 0; i < 40; i++)
         {
             var payment = Payment("live", i);
-            var decision = await Decisions.DecideAsync(payment, Arrival.Request, CancellationToken.None);
+            var decision = await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
             var shopEvent = PaymentVector.EventOf(payment);
             var plan = RingPayment.Of(payment, options) is { } tied ? rings.Add(tied) : null;
             var ring = RingFeatures.Of(plan, options.Window);
@@ -130,7 +130,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     [Fact]
     public async Task A_verdict_counts_once_from_its_arrival_whoever_says_it_again()
     {
-        await Decisions.DecideAsync(Payment("once", 0), Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(Payment("once", 0), Arrival.Request, CancellationToken.None);
         var label = new LabelRequest
         {
             LabelId = Guid.NewGuid(),
@@ -143,8 +143,8 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         Assert.Equal(HttpStatusCode.Accepted, await PostAsync(label with { LabelId = Guid.NewGuid() }));
         await CountedAsync("once-0");
 
-        var before = await Decisions.DecideAsync(Payment("once", 1), Arrival.Request, CancellationToken.None);
-        var after = await Decisions.DecideAsync(Payment("once", 2), Arrival.Request, CancellationToken.None);
+        var before = await Engine.DecideAsync(Payment("once", 1), Arrival.Request, CancellationToken.None);
+        var after = await Engine.DecideAsync(Payment("once", 2), Arrival.Request, CancellationToken.None);
 
         Assert.Equal((0, 0), (before.Vector["terminal_frauds_7d"], before.Vector["customer_frauds_7d"]));
         foreach (var name in new[]
@@ -160,7 +160,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     [Fact]
     public async Task A_fraud_that_was_none_counts_no_more_until_it_is_one_again()
     {
-        await Decisions.DecideAsync(Payment("wrong", 0), Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(Payment("wrong", 0), Arrival.Request, CancellationToken.None);
         var counts = new List<double?>();
         foreach (var (at, fraud) in new[] { (1, true), (2, false), (3, true) })
         {
@@ -169,7 +169,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
                 PaymentId = "wrong-0", Fraud = fraud, KnownAt = Payment("wrong", at).AttemptedAt,
             }));
             await CountedAsync("wrong-0");
-            var next = await Decisions.DecideAsync(
+            var next = await Engine.DecideAsync(
                 Payment("wrong", 0) with { PaymentId = $"wrong-next-{at}", AttemptedAt = _now.AddMinutes(at) },
                 Arrival.Request,
                 CancellationToken.None);
@@ -185,7 +185,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     [InlineData("confirmed-twice", true, new[] { 1, 3, 2 })]
     public async Task The_newest_verdict_stands_when_an_older_one_arrives_late(string who, bool fraud, int[] minutes)
     {
-        await Decisions.DecideAsync(Payment(who, 0), Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(Payment(who, 0), Arrival.Request, CancellationToken.None);
         foreach (var at in minutes)
         {
             await PostAsync(new LabelRequest
@@ -195,7 +195,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             await CountedAsync($"{who}-0");
         }
 
-        var next = await Decisions.DecideAsync(
+        var next = await Engine.DecideAsync(
             Payment(who, 0) with { PaymentId = $"{who}-next", AttemptedAt = _now.AddMinutes(4) },
             Arrival.Request,
             CancellationToken.None);
@@ -215,10 +215,10 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         Assert.Equal(
             1, await ScalarAsync("select count(*) from labels where payment_id = 'wait-0' and counted is null"));
 
-        await Decisions.DecideAsync(Payment("wait", 0), Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(Payment("wait", 0), Arrival.Request, CancellationToken.None);
         await CountedAsync("wait-0");
 
-        var next = await Decisions.DecideAsync(Payment("wait", 2), Arrival.Request, CancellationToken.None);
+        var next = await Engine.DecideAsync(Payment("wait", 2), Arrival.Request, CancellationToken.None);
         Assert.Equal(1, next.Vector["device_frauds_30d"]);
     }
 
@@ -227,7 +227,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     {
         foreach (var i in new[] { 0, 1 })
         {
-            await Decisions.DecideAsync(
+            await Engine.DecideAsync(
                 Payment("old", i) with { AttemptedAt = _now.AddDays(-40) }, Arrival.Request, CancellationToken.None);
         }
 
@@ -247,7 +247,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         var label = (await _client.GetFromJsonAsync<Page<Label>>("/v1/labels?limit=500"))!.Items
             .Single(label => label.PaymentId == "old-0");
         Assert.Equal((false, "maturity", _now.AddDays(-10)), (label.Fraud, label.Source, label.KnownAt));
-        var next = await Decisions.DecideAsync(
+        var next = await Engine.DecideAsync(
             Payment("old", 2) with { AttemptedAt = _now }, Arrival.Request, CancellationToken.None);
         Assert.Equal(10 * 86_400, next.Vector["terminal_since_cleared_365d"]!.Value, 1.0);
     }
@@ -268,7 +268,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     public async Task A_label_from_before_its_payment_is_refused()
     {
         var payment = Payment("early", 0);
-        await Decisions.DecideAsync(payment, Arrival.Request, CancellationToken.None);
+        await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
         var label = new LabelRequest { PaymentId = payment.PaymentId, Fraud = true };
 
         foreach (var at in new[] { payment.AttemptedAt.AddSeconds(-1), new(1999, 12, 31, 0, 0, 0, TimeSpan.Zero) })
@@ -307,7 +307,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             Source = new() { IpHash = "bare-ip" },
         };
 
-        var vector = (await Decisions.DecideAsync(payment, Arrival.Request, CancellationToken.None)).Vector;
+        var vector = (await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None)).Vector;
 
         Assert.All(vector.Where(pair => pair.Key.StartsWith("device_", StringComparison.Ordinal)
             || pair.Key.StartsWith("terminal_", StringComparison.Ordinal)), pair => Assert.Null(pair.Value));

@@ -4,6 +4,7 @@ using Ecom.Algorithms.Fraud;
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Models;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -64,7 +65,7 @@ public sealed partial class ModelTests
         -1, 0.001, 0.99, _now.AddDays(-10), names: [DeviceFeature, .. PlantedFraudModel.Names.Skip(1)]);
 
     private Task<Decision> DecideWithoutDeviceAsync(string id) =>
-        fixture.First.Services.GetRequiredService<DecisionStore>().DecideAsync(
+        fixture.First.Services.GetRequiredService<FraudEngine>().DecideAsync(
             FraudFixture.Payment(id, $"c-{id}", "none", TimeProvider.System.GetUtcNow()) with { Source = new Source() },
             Arrival.Request,
             CancellationToken.None);

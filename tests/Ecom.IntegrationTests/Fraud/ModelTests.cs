@@ -7,6 +7,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Models;
 using Ecom.Fraud.Jobs;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Keys;
@@ -289,7 +290,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
 
     private Task<Decision> DecideAsync(
         string id, long amount, ServiceHost? host = null, DateTimeOffset? at = null, string? customer = null) =>
-        (host ?? fixture.First).Services.GetRequiredService<DecisionStore>().DecideAsync(
+        (host ?? fixture.First).Services.GetRequiredService<FraudEngine>().DecideAsync(
             FraudFixture.Payment(
                 id, $"c-{customer ?? id}", $"d-{customer ?? id}", at ?? TimeProvider.System.GetUtcNow()) with
             {

@@ -20,6 +20,8 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
 {
     private DecisionStore Decisions => fixture.First.Services.GetRequiredService<DecisionStore>();
 
+    private FraudEngine Engine => fixture.First.Services.GetRequiredService<FraudEngine>();
+
     private LabelStore Labels => fixture.First.Services.GetRequiredService<LabelStore>();
 
     [Fact]
@@ -199,7 +201,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
         FraudFixture.Payment(id, $"c-{id}", $"d-{id}", at);
 
     private Task<Decision> DecideAsync(PaymentAttempted payment) =>
-        Decisions.DecideAsync(payment, Arrival.Request, CancellationToken.None);
+        Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
 
     private Task LabelAsync(string paymentId, bool fraud, DateTimeOffset knownAt) => Labels.RecordAsync(
         new NewLabel(Guid.NewGuid(), paymentId, fraud, "dispute", null, knownAt), CancellationToken.None);

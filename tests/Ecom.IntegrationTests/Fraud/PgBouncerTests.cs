@@ -1,6 +1,7 @@
 using Dapper;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -26,14 +27,14 @@ public sealed class PgBouncerTests(Backends backends) : IClassFixture<Backends>
         var database = await backends.CreateEmptyDatabaseAsync("fraud");
         await using var direct = new NpgsqlConnection(database.ConnectionString);
         await using var fraud = await StartAsync(database);
-        var store = fraud.Services.GetRequiredService<DecisionStore>();
+        var engine = fraud.Services.GetRequiredService<FraudEngine>();
 
         // One that fails, since no text of PostgreSQL holds a NUL; one that is not stored; an outcome that comes late.
-        await Assert.ThrowsAsync<PostgresException>(() => DecideAsync(store, Payment(0) with { OrderId = "\0" }));
-        await store.PreviewAsync(Payment(0), default);
-        await DecideAsync(store, Payment(0));
-        await DecideAsync(store, Payment(0) with { Succeeded = false });
-        var decisions = await Task.WhenAll(Enumerable.Range(1, 6).Select(i => DecideAsync(store, Payment(i))));
+        await Assert.ThrowsAsync<PostgresException>(() => DecideAsync(engine, Payment(0) with { OrderId = "\0" }));
+        await engine.PreviewAsync(Payment(0), default);
+        await DecideAsync(engine, Payment(0));
+        await DecideAsync(engine, Payment(0) with { Succeeded = false });
+        var decisions = await Task.WhenAll(Enumerable.Range(1, 6).Select(i => DecideAsync(engine, Payment(i))));
 
         Assert.Equal([1, 2, 3, 4, 5, 6], decisions.Select(one => one.Vector["device_payments_1h"]!.Value).Order());
         Assert.Contains(decisions, one => one.AlertId is not null);
@@ -45,10 +46,10 @@ public sealed class PgBouncerTests(Backends backends) : IClassFixture<Backends>
     }
 
     // Past the service's own queue, so that only the locks keep payments apart.
-    private static async Task<Decision> DecideAsync(DecisionStore store, PaymentAttempted payment)
+    private static async Task<Decision> DecideAsync(FraudEngine engine, PaymentAttempted payment)
     {
         var pending = new PendingPayment(payment, Arrival.Request);
-        await store.DecideTogetherAsync([pending], default);
+        await engine.DecideTogetherAsync([pending], default);
         return pending.Decision!;
     }
 

@@ -1,6 +1,7 @@
 using Dapper;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Storage;
 using Ecom.Testing;
@@ -158,7 +159,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
         """));
 
     private async Task<Decision> DecideAsync(PaymentAttempted payment, int i) =>
-        await (i % 2 == 0 ? fixture.First : fixture.Second).Services.GetRequiredService<DecisionStore>()
+        await (i % 2 == 0 ? fixture.First : fixture.Second).Services.GetRequiredService<FraudEngine>()
             .DecideAsync(payment, Arrival.Request, CancellationToken.None);
 
     private static PaymentAttempted Payment(string name, int i, Random random, int many, DateTimeOffset at) =>

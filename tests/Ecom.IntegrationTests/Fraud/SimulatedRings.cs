@@ -1,5 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Payments;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
 using Ecom.Simulator;
 using Microsoft.Extensions.DependencyInjection;
@@ -51,7 +52,7 @@ internal sealed class SimulatedRings
     public async Task FeedAsync(FraudFixture fixture)
     {
         var stores = new[] { fixture.First, fixture.Second }
-            .Select(host => host.Services.GetRequiredService<DecisionStore>()).ToArray();
+            .Select(host => host.Services.GetRequiredService<FraudEngine>()).ToArray();
         foreach (var (index, payments) in Payments().Chunk(AtOnce).Index())
         {
             var arrival = index % 3 == 0 ? Arrival.Request : Arrival.Bus;

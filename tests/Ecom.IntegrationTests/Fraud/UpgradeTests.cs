@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Fraud;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.ServiceDefaults.Keys;
@@ -81,7 +82,7 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
                 ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
                 ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
             });
-        var decision = await fraud.Services.GetRequiredService<DecisionStore>().DecideAsync(
+        var decision = await fraud.Services.GetRequiredService<FraudEngine>().DecideAsync(
             FraudFixture.Payment("past-4", "past-c4", "past-d", TimeProvider.System.GetUtcNow()),
             Arrival.Request,
             CancellationToken.None);

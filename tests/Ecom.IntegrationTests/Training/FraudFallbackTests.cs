@@ -88,7 +88,7 @@ public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
             {
                 Amount = new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" },
             };
-            await services.GetRequiredService<DecisionStore>().DecideAsync(payment, Arrival.Request, default);
+            await services.GetRequiredService<FraudEngine>().DecideAsync(payment, Arrival.Request, default);
             if (isFraud)
             {
                 await services.GetRequiredService<LabelStore>().RecordAsync(

@@ -32,6 +32,8 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
 
     private DecisionStore Decisions => fraud.First.Services.GetRequiredService<DecisionStore>();
 
+    private FraudEngine Engine => fraud.First.Services.GetRequiredService<FraudEngine>();
+
     [Fact]
     public async Task Payments_become_a_champion_that_tells_frauds_and_is_trained_again_as_more_come()
     {
@@ -105,7 +107,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         foreach (var at in payments)
         {
             var payment = Payment(at);
-            await Decisions.DecideAsync(payment, Arrival.Request, CancellationToken.None);
+            await Engine.DecideAsync(payment, Arrival.Request, CancellationToken.None);
             if (IsFraud(at) && payment.AttemptedAt.AddDays(3) <= _start.AddDays(Days))
             {
                 await labels.RecordAsync(

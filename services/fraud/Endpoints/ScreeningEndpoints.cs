@@ -1,7 +1,7 @@
 using System.Text.Json;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults;
-using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Privacy;
@@ -11,12 +11,12 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>What storefronts ask before they take a payment, and what decided.</summary>
-internal static class DecisionEndpoints
+/// <summary>Assesses payments for storefronts, and verifies that stored decisions can be reproduced.</summary>
+internal static class ScreeningEndpoints
 {
     private const int LargestBody = 64 * 1024;
 
-    public static void MapDecisions(this IEndpointRouteBuilder app)
+    public static void MapScreening(this IEndpointRouteBuilder app)
     {
         app.MapPost("/v1/assess", Assess)
             .WithName(nameof(Assess))
@@ -24,10 +24,6 @@ internal static class DecisionEndpoints
             .WithBodyLimit(LargestBody)
             .Accepts<AssessRequest>("application/json")
             .RequireScope(Scopes.Assess, Scopes.Fraud);
-        app.MapGet("/v1/decisions/{paymentId}", GetDecision)
-            .WithName(nameof(GetDecision))
-            .WithSummary("The decision on a payment, with its features.")
-            .RequireScope(Scopes.Fraud);
         app.MapGet("/v1/decisions/verification", GetVerification)
             .WithName(nameof(GetVerification))
             .WithSummary("Repeats stored decisions and compares the bits; by payment id, continue with after=next.")
@@ -37,7 +33,7 @@ internal static class DecisionEndpoints
 
     private static async Task<Results<Ok<DecisionResponse>, ValidationProblem, ProblemHttpResult>> Assess(
         HttpRequest http,
-        DecisionStore decisions,
+        FraudEngine engine,
         PersonalData personal,
         Shop shop,
         IOptions<JsonOptions> json,
@@ -68,7 +64,7 @@ internal static class DecisionEndpoints
 
         var request = body.Request!;
         var payment = request.ToPayment(baseCurrency, personal, now);
-        var decision = await decisions.DecideAsync(payment, Arrival.Request, cancellation);
+        var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation);
         return TypedResults.Ok(DecisionResponse.Of(decision) with
         {
             Ignored = [.. body.Ignored, .. NotJudged(request, payment.CardHash, decision)],
@@ -112,15 +108,6 @@ internal static class DecisionEndpoints
 
     private static ProblemHttpResult Unreadable(string why, int status) =>
         TypedResults.Problem(title: "The body cannot be read", detail: why, statusCode: status);
-
-    private static async Task<Results<Ok<DecisionResponse>, ProblemHttpResult>> GetDecision(
-        string paymentId, DecisionStore decisions, CancellationToken cancellation) =>
-        await decisions.FindAsync(CleanText.ForLookup(paymentId), cancellation) is { } decision
-            ? TypedResults.Ok(DecisionResponse.Of(decision))
-            : TypedResults.Problem(
-                title: "No decision",
-                detail: "The payment has not arrived, neither as an event nor by POST /v1/assess.",
-                statusCode: StatusCodes.Status404NotFound);
 
     private static async Task<Results<Ok<VerificationPage>, ValidationProblem>> GetVerification(
         DecisionVerification verification, CancellationToken cancellation, string after = "", int limit = 100)

@@ -1,0 +1,27 @@
+using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Cleaning;
+using Ecom.ServiceDefaults.Keys;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Fraud.Endpoints;
+
+/// <summary>Returns the stored decision on a payment.</summary>
+internal static class DecisionEndpoints
+{
+    public static void MapDecisions(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/decisions/{paymentId}", GetDecision)
+            .WithName(nameof(GetDecision))
+            .WithSummary("The decision on a payment, with its features.")
+            .RequireScope(Scopes.Fraud);
+    }
+
+    private static async Task<Results<Ok<DecisionResponse>, ProblemHttpResult>> GetDecision(
+        string paymentId, DecisionStore decisions, CancellationToken cancellation) =>
+        await decisions.FindAsync(CleanText.ForLookup(paymentId), cancellation) is { } decision
+            ? TypedResults.Ok(DecisionResponse.Of(decision))
+            : TypedResults.Problem(
+                title: "No decision",
+                detail: "The payment has not arrived, neither as an event nor by POST /v1/assess.",
+                statusCode: StatusCodes.Status404NotFound);
+}

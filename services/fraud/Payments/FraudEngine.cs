@@ -1,0 +1,158 @@
+using System.Diagnostics;
+using Ecom.Contracts.Payments;
+using Ecom.Fraud.Rules;
+using Ecom.Fraud.Scoring;
+using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Messaging;
+
+namespace Ecom.Fraud.Payments;
+
+/// <summary>Decides each payment once, however often and by whichever route it arrives.</summary>
+/// <remarks>
+/// <para>
+/// Under locks on the payment and on its card, device, address and customer: read what is remembered, judge, store
+/// decision, alert and messages in one transaction, then count the payment in Redis. The second one finds the row.
+/// </para>
+/// <para>
+/// Redis comes after the commit, so that no vector ever holds its own payment. A crash in between leaves a decision
+/// that is not counted: the payment's next arrival, or the count job, counts it under the same id.
+/// </para>
+/// <para>
+/// Payments that wait at the same time are decided together, as far as they share none of these: one round trip to
+/// PostgreSQL with all that is read, one to Redis, one with all that is written, one to Redis, and one that notes it.
+/// Payments that share something keep their order. Requests do not wait for what the bus brings: they have groups of
+/// their own. A group may be tried again, payment by payment: each finds what was stored of it.
+/// </para>
+/// </remarks>
+internal sealed class FraudEngine
+{
+    private const int MaxGroupSize = 64;
+    private const int GroupConcurrency = 2;
+
+    private readonly DecisionStore _store;
+    private readonly DecisionWriter _writer;
+    private readonly FeatureReader _features;
+    private readonly CurrentRules _rules;
+    private readonly CurrentModels _models;
+    private readonly TimeProvider _clock;
+    private readonly MessageGroups<PendingPayment> _fromBus;
+    private readonly MessageGroups<PendingPayment> _byRequest;
+
+    public FraudEngine(
+        DecisionStore store,
+        DecisionWriter writer,
+        FeatureReader features,
+        CurrentRules rules,
+        CurrentModels models,
+        TimeProvider clock)
+    {
+        (_store, _writer, _features, _rules, _models, _clock) = (store, writer, features, rules, models, clock);
+        _fromBus = Groups();
+        _byRequest = Groups();
+
+        MessageGroups<PendingPayment> Groups() =>
+            new(MaxGroupSize, DecideTogetherAsync, pending => pending.LockKeys, GroupConcurrency);
+    }
+
+    /// <summary>The decision on a payment: a new one, or the one that was made when it came first.</summary>
+    /// <remarks>A payment of an erased customer is judged without the customer, and nothing of it is kept.</remarks>
+    public async Task<Decision> DecideAsync(
+        PaymentAttempted payment, Arrival arrival, CancellationToken cancellation)
+    {
+        var began = _clock.GetTimestamp();
+        using var span = StartSpan(payment);
+        var pending = new PendingPayment(payment, arrival);
+        await (arrival == Arrival.Bus ? _fromBus : _byRequest).WriteAsync(pending, cancellation);
+        var decision = pending.Decision!;
+        span?.SetTag("ecom.fraud.decision", decision.Verdict.ToString().ToLowerInvariant());
+        span?.SetTag("ecom.fraud.score", decision.Score);
+        Telemetry.AssessDuration.Record(_clock.GetElapsedTime(began).TotalSeconds);
+        return decision;
+    }
+
+    /// <summary>Decides payments that share no lock. Each one sees the payments before it.</summary>
+    public Task DecideTogetherAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation) =>
+        _writer.WriteOnceAsync(round, EvaluateAsync, cancellation);
+
+    /// <summary>Returns the decision that a payment would get, without storing or counting anything.</summary>
+    public async Task<Decision> PreviewAsync(PaymentAttempted payment, CancellationToken cancellation)
+    {
+        var pending = new PendingPayment(payment, Arrival.Request);
+        await _store.LoadAsync(pending, cancellation);
+        await EvaluateAsync([pending], cancellation);
+        return pending.Decision!;
+    }
+
+    private static Activity? StartSpan(PaymentAttempted payment)
+    {
+        var span = Telemetry.Source.StartActivity("assess payment");
+        span?.SetTag("ecom.payment.id", payment.PaymentId);
+        span?.SetTag("ecom.order.id", payment.OrderId);
+        span?.SetTag("ecom.customer.id", payment.CustomerId);
+        return span;
+    }
+
+    // Reads the state of all payments from Redis in one round trip, then evaluates them in order.
+    private async Task EvaluateAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
+    {
+        var entities = round.Select(pending => PaymentVector.EntitiesOf(pending.Event)).ToArray();
+        var (states, isIntact) = await _features.ReadAsync(
+            [.. entities.SelectMany(keys => keys).Distinct()], cancellation);
+        foreach (var (pending, keys) in round.Zip(entities))
+        {
+            var vector = _features.CreateVector(pending.Event, [.. keys.Select(key => states[key])], pending.Ring);
+            pending.Decide(Evaluate(pending, vector, isDegraded: !isIntact));
+
+            // Widely shared entities, such as the e-mail domain, have no lock, but the next payment must see this one.
+            foreach (var shared in pending.IsStrangers ? [] : keys.Except(PaymentVector.LockedOf(pending.Event)))
+            {
+                states[shared].Add(pending.Event);
+            }
+        }
+    }
+
+    private Decision Evaluate(PendingPayment pending, NamedVector vector, bool isDegraded)
+    {
+        var payment = pending.Payment;
+        var inForce = _rules.Now;
+        var texts = PaymentFacts.TextsOf(payment);
+        var now = StoredTime.Of(_clock.GetUtcNow());
+        var serving = _models.Now;
+        var amount = payment.Amount.BaseAmount;
+        var champion = serving.Fallback is null ? serving.Champion?.Assess(vector, serving.Policy, amount) : null;
+        var facts = new PaymentFacts
+        {
+            Vector = vector,
+            Texts = texts,
+            Opinion = champion?.Opinion,
+            Listed = inForce.Lists.HitsOf(texts, now),
+        };
+        var verdict = Judgement.Of(inForce.Active.Judge(facts), champion);
+        return new Decision
+        {
+            PaymentId = payment.PaymentId,
+            OrderId = payment.OrderId,
+            CustomerId = payment.CustomerId,
+            Amount = payment.Amount,
+            Verdict = verdict.Decision,
+            Score = verdict.Score,
+            Reasons = verdict.Reasons,
+            DecidedBy = inForce.Active.Version,
+            Vector = vector,
+            Opinion = facts.Opinion,
+            Policy = champion is null ? null : serving.Policy.Version,
+            Fallback = serving.Fallback,
+            Challenger = serving.Challenger?.Assess(vector, serving.Policy, amount).Opinion,
+            Texts = texts,
+            Listed = facts.Listed,
+            Shadow = inForce.ShadowsOf(facts),
+            Arrival = pending.Arrival,
+            Backfill = payment.Backfill,
+            Degraded = isDegraded,
+            Succeeded = payment.Succeeded,
+            AttemptedAt = payment.AttemptedAt,
+            DecidedAt = now,
+            TraceId = pending.Trace?.TraceId.ToHexString(),
+        };
+    }
+}
