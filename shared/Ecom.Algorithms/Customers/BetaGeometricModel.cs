@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Numerics;
+using static MathNet.Numerics.SpecialFunctions;
 
 namespace Ecom.Algorithms.Customers;
 
@@ -103,16 +104,16 @@ public sealed class BetaGeometricModel : ILifetimeModel
 
     private double LikelihoodOf((PurchaseHistory History, int Customers)[] groups)
     {
-        var start = (_r * Math.Log(_alpha)) - GammaFunction.Log(_r)
-            + GammaFunction.Log(_a + _b) - GammaFunction.Log(_b);
+        var start = (_r * Math.Log(_alpha)) - GammaLn(_r)
+            + GammaLn(_a + _b) - GammaLn(_b);
         var (sum, repeats, ofRepeats) = (0.0, -1, 0.0);
         foreach (var (history, customers) in groups)
         {
             if (history.Repeats != repeats)
             {
                 repeats = history.Repeats;
-                ofRepeats = start + GammaFunction.Log(_r + repeats)
-                    + GammaFunction.Log(_b + repeats + _first) - GammaFunction.Log(_a + _b + repeats + _first);
+                ofRepeats = start + GammaLn(_r + repeats)
+                    + GammaLn(_b + repeats + _first) - GammaLn(_a + _b + repeats + _first);
             }
 
             var left = LogOddsOfLeft(history);

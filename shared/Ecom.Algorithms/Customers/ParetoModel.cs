@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Numerics;
+using static MathNet.Numerics.SpecialFunctions;
 
 namespace Ecom.Algorithms.Customers;
 
@@ -96,14 +97,14 @@ public sealed class ParetoModel : ILifetimeModel
 
     private double LikelihoodOf((PurchaseHistory History, int Customers)[] groups)
     {
-        var start = (_r * Math.Log(_alpha)) + (_s * Math.Log(_beta)) - GammaFunction.Log(_r);
+        var start = (_r * Math.Log(_alpha)) + (_s * Math.Log(_beta)) - GammaLn(_r);
         var (sum, repeats, ofRepeats) = (0.0, -1, 0.0);
         foreach (var (history, customers) in groups)
         {
             if (history.Repeats != repeats)
             {
                 repeats = history.Repeats;
-                ofRepeats = start + GammaFunction.Log(_r + repeats);
+                ofRepeats = start + GammaLn(_r + repeats);
             }
 
             sum += customers * (ofRepeats + LogInverseOfAlive(history)

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Numerics;
+using static MathNet.Numerics.SpecialFunctions;
 
 namespace Ecom.Algorithms.Customers;
 
@@ -68,11 +68,11 @@ public sealed class SpendModel
 
     private static double LikelihoodOf((int Purchases, double Mean)[] customers, double p, double q, double gamma)
     {
-        var sum = customers.Length * ((q * Math.Log(gamma)) - GammaFunction.Log(q));
+        var sum = customers.Length * ((q * Math.Log(gamma)) - GammaLn(q));
         foreach (var (purchases, mean) in customers)
         {
             var shape = p * purchases;
-            sum += GammaFunction.Log(shape + q) - GammaFunction.Log(shape) + ((shape - 1) * Math.Log(mean))
+            sum += GammaLn(shape + q) - GammaLn(shape) + ((shape - 1) * Math.Log(mean))
                 + (shape * Math.Log(purchases)) - ((shape + q) * Math.Log((purchases * mean) + gamma));
         }
 

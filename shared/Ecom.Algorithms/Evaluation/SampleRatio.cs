@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Numerics;
+using MathNet.Numerics;
 
 namespace Ecom.Algorithms.Evaluation;
 
@@ -47,23 +47,7 @@ public static class SampleRatio
             statistic += (counts[arm] - expected) * (counts[arm] - expected) / expected;
         }
 
-        return ChiSquareTail(statistic, counts.Length - 1);
-    }
-
-    // Q(k + 2) = Q(k) + (x/2)^(k/2) e^(-x/2) / Γ(k/2 + 1), from the closed forms of 1 and 2 degrees of freedom:
-    // Abramowitz, Stegun, "Handbook of mathematical functions", 26.4.4 and 26.4.5.
-    private static double ChiSquareTail(double statistic, int freedom)
-    {
-        var half = statistic / 2;
-        var isOdd = freedom % 2 == 1;
-        var tail = isOdd ? 2 * NormalDistribution.Cumulative(-Math.Sqrt(statistic)) : Math.Exp(-half);
-        var term = isOdd ? Math.Sqrt(4 * half / Math.PI) * Math.Exp(-half) : half * Math.Exp(-half);
-        for (var k = isOdd ? 1 : 2; k < freedom; k += 2)
-        {
-            tail += term;
-            term *= half / ((k / 2.0) + 1);
-        }
-
-        return Math.Min(1, tail);
+        // The upper tail of the chi-square distribution. Unlike 1 - CDF, this keeps very small probabilities.
+        return SpecialFunctions.GammaUpperRegularized((counts.Length - 1) / 2.0, statistic / 2);
     }
 }

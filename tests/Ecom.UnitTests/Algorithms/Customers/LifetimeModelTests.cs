@@ -1,5 +1,5 @@
 using Ecom.Algorithms.Customers;
-using Ecom.Algorithms.Numerics;
+using MathNet.Numerics;
 
 namespace Ecom.UnitTests.Algorithms.Customers;
 
@@ -94,7 +94,7 @@ public sealed class LifetimeModelTests
     [InlineData(10.5, 13.940625219403763)]
     [InlineData(171, 706.57306224578734)]
     public void The_gamma_function_is_exact(double x, double expected) =>
-        Assert.Equal(expected, GammaFunction.Log(x), 1e-12 * Math.Max(1, expected));
+        Assert.Equal(expected, SpecialFunctions.GammaLn(x), 1e-12 * Math.Max(1, expected));
 
     private static ILifetimeModel[] AllOf(PurchaseHistory[] histories) =>
     [
