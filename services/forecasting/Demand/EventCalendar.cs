@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Forecasting.Demand;
 
@@ -24,7 +25,7 @@ internal sealed class EventCalendar(IReadOnlyList<SalesEvent> events)
     /// What concerns a category on a day: that the shop is closed, else the event that began last; null if nothing.
     /// </summary>
     public SalesEvent? On(DateOnly day, string? category) => !_days.Contains(day) ? null : _days[day]
-        .Where(one => CategoryPath.Covers(one.Category, category))
+        .Where(one => one.Category is null || CategoryPath.IsWithin(category, one.Category))
         .MaxBy(one => (one.Kind == SalesEvent.Closed, one.FirstDay));
 
     /// <summary>The same demand without events: their days get what their weekday sold around them.</summary>

@@ -1,5 +1,6 @@
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -28,23 +29,23 @@ internal static class AccuracyEndpoints
     }
 
     private static async Task<Results<Ok<IReadOnlyList<AccuracyFall>>, ValidationProblem>> GetAccuracyFalls(
-        AccuracyFalls falls, CancellationToken cancellation, int skip = 0, int limit = 50) =>
-        skip < 0 || limit is < 1 or > LongestPage
+        AccuracyFalls falls, [AsParameters] OffsetPaging paging, CancellationToken cancellation, int limit = 50) =>
+        paging.Offset < 0 || limit is < 1 or > LongestPage
             ? Refused.Because("query", $"limit 1 to {LongestPage}, skip at least 0.")
-            : TypedResults.Ok(await falls.ReadAsync(skip, limit, cancellation));
+            : TypedResults.Ok(paging.Page(await falls.ReadAsync(paging.Offset, limit, cancellation), limit));
 
     private static async Task<Results<Ok<IReadOnlyList<Accuracy>>, ValidationProblem>> GetAccuracy(
         ForecastRecords records,
         ForecastWeeks weeks,
         Shop shop,
         TimeProvider clock,
+        [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string by = "shop",
         int days = 90,
-        int skip = 0,
         int limit = 50)
     {
-        if ((by != Horizon && !ForecastRecords.Groups.Contains(by)) || days is < 1 or > MostDays || skip < 0
+        if ((by != Horizon && !ForecastRecords.Groups.Contains(by)) || days is < 1 or > MostDays || paging.Offset < 0
             || limit is < 1 or > LongestPage)
         {
             return Refused.Because(
@@ -54,8 +55,9 @@ internal static class AccuracyEndpoints
         }
 
         var from = shop.DayOf(clock.GetUtcNow()).AddDays(-days);
-        return TypedResults.Ok(by == Horizon
-            ? await weeks.ReadAsync(from, skip, limit, cancellation)
-            : await records.ReadAsync(by, from, skip, limit, cancellation));
+        var rows = by == Horizon
+            ? await weeks.ReadAsync(from, paging.Offset, limit, cancellation)
+            : await records.ReadAsync(by, from, paging.Offset, limit, cancellation);
+        return TypedResults.Ok(paging.Page(rows, limit));
     }
 }

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -33,13 +34,14 @@ internal static class CorrectionEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<Correction>>, ValidationProblem>> GetCorrections(
         CorrectionStore corrections,
+        [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string? productId = null,
-        int skip = 0,
         int limit = 50) =>
-        skip < 0 || limit is < 1 or > LongestPage
+        paging.Offset < 0 || limit is < 1 or > LongestPage
             ? Refused.Because("limit", $"limit must be between 1 and {LongestPage}, skip at least 0.")
-            : TypedResults.Ok(await corrections.ReadAllAsync(productId, skip, limit, cancellation));
+            : TypedResults.Ok(
+                paging.Page(await corrections.ReadAllAsync(productId, paging.Offset, limit, cancellation), limit));
 
     private static async Task<Results<Ok<Correction>, ValidationProblem>> PostCorrection(
         string productId,

@@ -1,6 +1,8 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Cleaning;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -35,13 +37,13 @@ internal static class EventEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<SalesEvent>>, ValidationProblem>> GetEvents(
         EventStore events,
+        [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         DateOnly? from = null,
-        int skip = 0,
         int limit = 50) =>
-        skip < 0 || limit is < 1 or > LongestPage
+        paging.Offset < 0 || limit is < 1 or > LongestPage
             ? Refused.Because("limit", $"limit must be between 1 and {LongestPage}, skip at least 0.")
-            : TypedResults.Ok(await events.ReadAsync(from, skip, limit, cancellation));
+            : TypedResults.Ok(paging.Page(await events.ReadAsync(from, paging.Offset, limit, cancellation), limit));
 
     private static async Task<Results<Ok<SalesEvent>, NotFound>> GetEvent(
         string eventId, EventStore events, CancellationToken cancellation) =>
@@ -126,7 +128,7 @@ internal sealed record EventRequest
         EventId = eventId,
         Name = Name ?? eventId,
         Kind = Kind,
-        Category = Category,
+        Category = CategoryPath.CleanFilter(Category),
         FirstDay = FirstDay,
         LastDay = LastDay ?? FirstDay,
         UpdatedAt = at,

@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -75,15 +76,16 @@ internal static class ForecastEndpoints
         GetForecasts(
         ForecastStore forecasts,
         StockStore catalogue,
+        [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string? category = null,
         string? search = null,
         string sort = "units",
         string format = CsvFile.Json,
-        int skip = 0,
         int? limit = null)
     {
-        var problem = ListQuery.ProblemOfPage(format, skip, limit, LongestPage)
+        category = CategoryPath.CleanFilter(category);
+        var problem = ListQuery.ProblemOfPage(format, paging.Offset, limit, LongestPage)
             ?? await ListQuery.ProblemOfCategoryAsync(catalogue, category, cancellation);
         if (problem is not null)
         {
@@ -95,8 +97,9 @@ internal static class ForecastEndpoints
             return Refused.Because("sort", $"One of {string.Join(", ", ForecastStore.Orders)}.");
         }
 
-        var found = await forecasts.ReadAllAsync(
-            category, search, sort, skip, ListQuery.MostRows(format, limit, UsualPage), cancellation);
+        var count = ListQuery.MostRows(format, limit, UsualPage);
+        var found = paging.Page(
+            await forecasts.ReadAllAsync(category, search, sort, paging.Offset, count, cancellation), count);
         return format == CsvFile.Json ? TypedResults.Ok(found.Select(ForecastAnswer.From)) : ForecastSheet.Of(found);
     }
 

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -32,14 +33,15 @@ internal static class PromotionEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<Promotion>>, ValidationProblem>> GetPromotions(
         PromotionStore promotions,
+        [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         DateOnly? from = null,
         string? productId = null,
-        int skip = 0,
         int limit = 50) =>
-        skip < 0 || limit is < 1 or > LongestPage
+        paging.Offset < 0 || limit is < 1 or > LongestPage
             ? Refused.Because("limit", $"limit must be between 1 and {LongestPage}, skip at least 0.")
-            : TypedResults.Ok(await promotions.ReadAsync(from, productId, skip, limit, cancellation));
+            : TypedResults.Ok(
+                paging.Page(await promotions.ReadAsync(from, productId, paging.Offset, limit, cancellation), limit));
 
     private static async Task<Results<Ok<Promotion>, ValidationProblem>> PutPromotion(
         string promotionId,
@@ -122,7 +124,7 @@ internal sealed record PromotionRequest
     {
         PromotionId = promotionId,
         Name = Name ?? promotionId,
-        Category = Category,
+        Category = CategoryPath.CleanFilter(Category),
         Products = Products?.Distinct().ToArray(),
         FirstDay = FirstDay,
         LastDay = LastDay,

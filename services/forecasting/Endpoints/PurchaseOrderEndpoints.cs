@@ -41,22 +41,24 @@ internal static class PurchaseOrderEndpoints
         GetPurchaseOrders(
         PurchaseOrderStore orders,
         SupplierStore suppliers,
+        [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string? state = null,
         string? supplier = null,
         bool? late = null,
         string format = CsvFile.Json,
-        int skip = 0,
         int? limit = null)
     {
-        var problem = ListQuery.ProblemOf(PurchaseOrderStore.States, state, format, skip, limit)
+        var problem = ListQuery.ProblemOf(PurchaseOrderStore.States, state, format, paging.Offset, limit)
             ?? await ListQuery.ProblemOfSupplierAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {
             return problem;
         }
 
-        var rows = await orders.ReadAsync(state, supplier, late, skip, ListQuery.MostRows(format, limit), cancellation);
+        var count = ListQuery.MostRows(format, limit);
+        var rows = paging.Page(
+            await orders.ReadAsync(state, supplier, late, paging.Offset, count, cancellation), count);
         return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Of(
             "purchase-orders",
             rows,

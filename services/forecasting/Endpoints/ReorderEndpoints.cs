@@ -39,21 +39,22 @@ internal static class ReorderEndpoints
         GetReorderProposals(
         ReorderStore proposals,
         SupplierStore suppliers,
+        [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string? state = null,
         string? supplier = null,
         string format = CsvFile.Json,
-        int skip = 0,
         int? limit = null)
     {
-        var problem = ListQuery.ProblemOf(_states, state, format, skip, limit)
+        var problem = ListQuery.ProblemOf(_states, state, format, paging.Offset, limit)
             ?? await ListQuery.ProblemOfSupplierAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {
             return problem;
         }
 
-        var rows = await proposals.ReadAsync(state, supplier, skip, ListQuery.MostRows(format, limit), cancellation);
+        var count = ListQuery.MostRows(format, limit);
+        var rows = paging.Page(await proposals.ReadAsync(state, supplier, paging.Offset, count, cancellation), count);
         return format == CsvFile.Json ? TypedResults.Ok(rows) : ReorderSheet.Of(rows);
     }
 

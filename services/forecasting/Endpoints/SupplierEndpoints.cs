@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
@@ -35,10 +36,10 @@ internal static class SupplierEndpoints
     }
 
     private static async Task<Results<Ok<IReadOnlyList<Supplier>>, ValidationProblem>> GetSuppliers(
-        SupplierStore suppliers, CancellationToken cancellation, int skip = 0, int limit = 50) =>
-        skip < 0 || limit is < 1 or > LongestPage
+        SupplierStore suppliers, [AsParameters] OffsetPaging paging, CancellationToken cancellation, int limit = 50) =>
+        paging.Offset < 0 || limit is < 1 or > LongestPage
             ? Refused.Because("limit", $"limit must be between 1 and {LongestPage}, skip at least 0.")
-            : TypedResults.Ok(await suppliers.ReadAsync(null, skip, limit, cancellation));
+            : TypedResults.Ok(paging.Page(await suppliers.ReadAsync(null, paging.Offset, limit, cancellation), limit));
 
     private static async Task<Results<Ok<Supplier>, ValidationProblem>> PutSupplier(
         string supplierId,

@@ -24,17 +24,18 @@ internal static class SupplierTotalEndpoints
     private static async Task<Results<Ok<IReadOnlyList<SupplierTotal>>, FileContentHttpResult, ValidationProblem>>
         GetReorderProposalsBySupplier(
         SupplierTotals totals,
+        [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string format = CsvFile.Json,
-        int skip = 0,
         int? limit = null)
     {
-        if (ListQuery.ProblemOfPage(format, skip, limit, LongestPage) is { } problem)
+        if (ListQuery.ProblemOfPage(format, paging.Offset, limit, LongestPage) is { } problem)
         {
             return problem;
         }
 
-        var rows = await totals.ReadAsync(skip, ListQuery.MostRows(format, limit), cancellation);
+        var count = ListQuery.MostRows(format, limit);
+        var rows = paging.Page(await totals.ReadAsync(paging.Offset, count, cancellation), count);
         return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Of(
             "reorder-proposals-by-supplier",
             rows,

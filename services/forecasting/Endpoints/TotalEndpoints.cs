@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Storage;
+using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -24,23 +25,25 @@ internal static class TotalEndpoints
         GetDemand(
         DemandTotals totals,
         StockStore catalogue,
+        [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string by = "shop",
         string? category = null,
         string format = CsvFile.Json,
-        int skip = 0,
         int? limit = null)
     {
+        category = CategoryPath.CleanFilter(category);
         var problem = !DemandTotals.Groups.Contains(by)
             ? Refused.Because("by", $"One of {string.Join(", ", DemandTotals.Groups)}.")
-            : ListQuery.ProblemOfPage(format, skip, limit, LongestPage)
+            : ListQuery.ProblemOfPage(format, paging.Offset, limit, LongestPage)
                 ?? await ListQuery.ProblemOfCategoryAsync(catalogue, category, cancellation);
         if (problem is not null)
         {
             return problem;
         }
 
-        var rows = await totals.ReadAsync(by, category, skip, ListQuery.MostRows(format, limit), cancellation);
+        var count = ListQuery.MostRows(format, limit);
+        var rows = paging.Page(await totals.ReadAsync(by, category, paging.Offset, count, cancellation), count);
         return format == CsvFile.Json ? TypedResults.Ok(rows) : CsvFile.Of(
             "demand",
             rows,

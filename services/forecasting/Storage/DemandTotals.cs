@@ -18,7 +18,7 @@ internal sealed class DemandTotals(NpgsqlDataSource database, TimeProvider clock
         cross join lateral unnest(point[:28], price_ratios[:28], low80[:28], high80[:28])
             with ordinality as days (units, ratio, low, high, number)
         where {StockStore.OnSale}
-          and (@category::text is null or category = @category or starts_with(category, @category || ' / '))
+          and (@category::text is null or {StockStore.InCategory})
         """;
 
     /// <summary>What totals can be grouped by.</summary>

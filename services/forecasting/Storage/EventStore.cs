@@ -35,11 +35,10 @@ internal sealed class EventStore(NpgsqlDataSource database)
     /// <returns>False if no product is in its category.</returns>
     public async Task<bool> SaveAsync(SalesEvent sent, CancellationToken cancellation)
     {
-        const string Sql = """
+        const string Sql = $"""
             insert into events (event_id, name, kind, category, first_day, last_day, updated_at, updated_by)
             select @EventId, @Name, @Kind, @Category, @FirstDay, @LastDay, @UpdatedAt, @UpdatedBy
-            where @Category::text is null or exists (
-                select from products where category = @Category or starts_with(category, @Category || ' / '))
+            where @Category::text is null or exists (select from products where {StockStore.InCategory})
             on conflict (event_id) do update
             set name = excluded.name, kind = excluded.kind, category = excluded.category,
                 first_day = excluded.first_day, last_day = excluded.last_day, updated_at = excluded.updated_at,

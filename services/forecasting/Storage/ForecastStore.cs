@@ -163,7 +163,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             select forecasts.*, name, category from forecasts
             left join products using (product_id)
             where {StockStore.OnSale}
-              and (@category::text is null or category = @category or starts_with(category, @category || ' / '))
+              and (@category::text is null or {StockStore.InCategory})
               and (@search::text is null or strpos(lower(product_id), lower(@search)) > 0
                    or strpos(lower(name), lower(@search)) > 0)
             order by {order} product_id

@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Storage;
 using Npgsql;
 
@@ -9,8 +10,8 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
     // Whether a promotion covers a row of products; a category covers those below it.
     private const string Covers = """
         (promotions.products is null or product_id = any(promotions.products))
-        and (promotions.category is null or products.category = promotions.category
-             or starts_with(products.category, promotions.category || ' / '))
+        and (promotions.category is null
+             or starts_with(upper(products.category) || ' / ', upper(promotions.category) || ' / '))
         """;
 
     // Locks the table first, so that two promotions cannot take the same days at once.
@@ -125,5 +126,5 @@ internal sealed record Promotion
 
     public bool Covers(string productId, string? category) =>
         (Products is null || Products.Contains(productId))
-        && CategoryPath.Covers(Category, category);
+        && (Category is null || CategoryPath.IsWithin(category, Category));
 }

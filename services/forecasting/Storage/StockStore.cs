@@ -18,6 +18,9 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
         (active is not false and coalesce(available_from <= @now, true) and coalesce(available_until > @now, true))
         """;
 
+    /// <summary>An SQL condition on <c>products</c>: in <c>@category</c> or below it, ignoring case.</summary>
+    public const string InCategory = "starts_with(upper(category) || ' / ', upper(@category) || ' / ')";
+
     /// <summary>Expression in SQL on <c>products</c>: the last day of sale in <c>@zone</c>, if there is one.</summary>
     public const string LastDay = "((available_until - interval '1 microsecond') at time zone @zone)::date";
 
@@ -88,9 +91,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     /// <summary>Whether any product, on sale or not, is in a category or below it.</summary>
     public Task<bool> HasCategoryAsync(string category, CancellationToken cancellation)
     {
-        const string Sql = """
-            select exists (select from products where category = @category or starts_with(category, @category || ' / '))
-            """;
+        const string Sql = $"select exists (select from products where {InCategory})";
 
         return database.ExecuteScalarAsync<bool>(Sql, new { category }, cancellation);
     }

@@ -2,6 +2,7 @@ using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Cleaning;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
@@ -47,6 +48,7 @@ internal static class AlertEndpoints
 
     private static async Task<Results<Ok<Page<Alert>>, ValidationProblem>> GetAlerts(
         AlertStore alerts,
+        [AsParameters] PositionPaging paging,
         CancellationToken cancellation,
         string? state = null,
         string? severity = null,
@@ -60,10 +62,9 @@ internal static class AlertEndpoints
         Guid? @case = null,
         DateTimeOffset? since = null,
         DateTimeOffset? until = null,
-        long after = 0,
         int limit = 50)
     {
-        var problems = Page.Problems(after, limit);
+        var problems = paging.Validate(limit);
         if (state is not null && !AlertState.All.Contains(state))
         {
             problems[nameof(state)] = [$"One of: {string.Join(", ", AlertState.All)}."];
@@ -72,8 +73,8 @@ internal static class AlertEndpoints
         var filter = new AlertFilter
         {
             State = state,
-            Severity = Page.Parse<FraudSeverity>(severity, nameof(severity), problems),
-            Decision = Page.Parse<FraudDecision>(decision, nameof(decision), problems),
+            Severity = ListFilter.Parse<FraudSeverity>(severity, nameof(severity), problems),
+            Decision = ListFilter.Parse<FraudDecision>(decision, nameof(decision), problems),
             Customer = CleanText.ForLookup(customer),
             Device = CleanText.ForLookup(device),
             Order = CleanText.ForLookup(order),
@@ -89,8 +90,8 @@ internal static class AlertEndpoints
             return TypedResults.ValidationProblem(problems);
         }
 
-        var found = await alerts.ListAsync(filter, after, limit, cancellation);
-        return TypedResults.Ok(new Page<Alert> { Items = found, Next = found.Count > 0 ? found[^1].Position : after });
+        var found = await alerts.ListAsync(filter, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
     }
 
     private static async Task<Results<Ok<Alert>, ProblemHttpResult>> GetAlert(
@@ -106,28 +107,34 @@ internal static class AlertEndpoints
     }
 
     private static async Task<Results<Ok<PaymentPage>, ValidationProblem, ProblemHttpResult>> GetAlertPayments(
-        Guid alertId, AlertStore alerts, CancellationToken cancellation, string after = "", int limit = 100)
+        Guid alertId,
+        AlertStore alerts,
+        [AsParameters] KeyPaging paging,
+        CancellationToken cancellation,
+        int limit = 100)
     {
-        if (Page.Problems(0, limit) is { Count: > 0 } problems)
+        if (paging.Validate(limit) is { Count: > 0 } problems)
         {
             return TypedResults.ValidationProblem(problems);
         }
 
-        var found = await alerts.ListPaymentsAsync(alertId, after, limit, cancellation);
+        var found = await alerts.ListPaymentsAsync(alertId, paging.Key, limit, cancellation);
+        var next = found.Count > 0 ? found[^1].PaymentId : paging.Key;
+        paging.LinkNext(found, limit, one => one.PaymentId);
         return found.Count == 0 && await alerts.FindAsync(alertId, cancellation) is null
             ? ChangeAnswers.NotFound(What)
-            : TypedResults.Ok(new PaymentPage { Items = found, Next = found.Count > 0 ? found[^1].PaymentId : after });
+            : TypedResults.Ok(new PaymentPage { Items = found, Next = next });
     }
 
     private static async Task<Results<Ok<Page<EventResponse>>, ValidationProblem, ProblemHttpResult>> GetAlertEvents(
         Guid alertId,
         AlertStore alerts,
         EventLog events,
+        [AsParameters] PositionPaging paging,
         CancellationToken cancellation,
-        long after = 0,
         int limit = 100)
     {
-        if (Page.Problems(after, limit) is { Count: > 0 } problems)
+        if (paging.Validate(limit) is { Count: > 0 } problems)
         {
             return TypedResults.ValidationProblem(problems);
         }
@@ -137,8 +144,8 @@ internal static class AlertEndpoints
             return ChangeAnswers.NotFound(What);
         }
 
-        var found = await events.ListOfAlertAsync(alertId, after, limit, cancellation);
-        return TypedResults.Ok(EventResponse.PageOf(found, after));
+        var found = await events.ListOfAlertAsync(alertId, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page([.. found.Select(EventResponse.Of)], limit, one => one.Position));
     }
 
     private static async Task<Changed> AcknowledgeAlert(

@@ -46,7 +46,7 @@ internal sealed record PaymentPage
 {
     public required IReadOnlyList<AlertPayment> Items { get; init; }
 
-    /// <summary>What to send as <c>after</c> for the part that follows.</summary>
+    /// <summary>The cursor of the next page.</summary>
     public required string Next { get; init; }
 }
 
@@ -75,11 +75,5 @@ internal sealed record EventResponse
         By = one.MadeBy,
         At = one.At,
         Data = JsonSerializer.Deserialize<JsonElement>(one.Body),
-    };
-
-    public static Page<EventResponse> PageOf(IReadOnlyList<LoggedEvent> events, long after) => new()
-    {
-        Items = [.. events.Select(Of)],
-        Next = events.Count > 0 ? events[^1].Position : after,
     };
 }

@@ -3,6 +3,7 @@ using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Cleaning;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
@@ -68,6 +69,7 @@ internal static class CaseEndpoints
 
     private static async Task<Results<Ok<Page<Case>>, ValidationProblem>> GetCases(
         CaseStore cases,
+        [AsParameters] PositionPaging paging,
         CancellationToken cancellation,
         string? state = null,
         string? severity = null,
@@ -76,10 +78,9 @@ internal static class CaseEndpoints
         string? device = null,
         bool? snoozed = null,
         bool? overdue = null,
-        long after = 0,
         int limit = 50)
     {
-        var problems = Page.Problems(after, limit);
+        var problems = paging.Validate(limit);
         if (state is not null && !CaseState.All.Contains(state))
         {
             problems[nameof(state)] = [$"One of: {string.Join(", ", CaseState.All)}."];
@@ -88,7 +89,7 @@ internal static class CaseEndpoints
         var filter = new CaseFilter
         {
             State = state,
-            Severity = Page.Parse<FraudSeverity>(severity, nameof(severity), problems),
+            Severity = ListFilter.Parse<FraudSeverity>(severity, nameof(severity), problems),
             Assignee = assignee,
             Customer = CleanText.ForLookup(customer),
             Device = CleanText.ForLookup(device),
@@ -100,8 +101,8 @@ internal static class CaseEndpoints
             return TypedResults.ValidationProblem(problems);
         }
 
-        var found = await cases.ListAsync(filter, after, limit, cancellation);
-        return TypedResults.Ok(new Page<Case> { Items = found, Next = found.Count > 0 ? found[^1].Position : after });
+        var found = await cases.ListAsync(filter, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
     }
 
     private static async Task<Results<Created<Case>, Ok<Case>, ValidationProblem>> OpenCase(
@@ -140,40 +141,43 @@ internal static class CaseEndpoints
     }
 
     private static async Task<Results<Ok<Page<CaseNote>>, ValidationProblem, ProblemHttpResult>> GetCaseNotes(
-        Guid caseId, CaseStore cases, CancellationToken cancellation, long after = 0, int limit = 100)
+        Guid caseId,
+        CaseStore cases,
+        [AsParameters] PositionPaging paging,
+        CancellationToken cancellation,
+        int limit = 100)
     {
-        if (Page.Problems(after, limit) is { Count: > 0 } problems)
+        if (paging.Validate(limit) is { Count: > 0 } problems)
         {
             return TypedResults.ValidationProblem(problems);
         }
 
-        var found = await cases.ListNotesAsync(caseId, after, limit, cancellation);
+        var found = await cases.ListNotesAsync(caseId, paging.Position, limit, cancellation);
         return found.Count == 0 && await cases.FindAsync(caseId, cancellation) is null
             ? ChangeAnswers.NotFound(What)
-            : TypedResults.Ok(new Page<CaseNote>
-            {
-                Items = found,
-                Next = found.Count > 0 ? found[^1].Position : after,
-            });
+            : TypedResults.Ok(paging.Page(found, limit, one => one.Position));
     }
 
     private static async Task<Results<Ok<Page<EventResponse>>, ValidationProblem, ProblemHttpResult>> GetCaseEvents(
         Guid caseId,
         CaseStore cases,
         EventLog events,
+        [AsParameters] PositionPaging paging,
         CancellationToken cancellation,
-        long after = 0,
         int limit = 100)
     {
-        if (Page.Problems(after, limit) is { Count: > 0 } problems)
+        if (paging.Validate(limit) is { Count: > 0 } problems)
         {
             return TypedResults.ValidationProblem(problems);
         }
 
-        return await cases.FindAsync(caseId, cancellation) is null
-            ? ChangeAnswers.NotFound(What)
-            : TypedResults.Ok(EventResponse.PageOf(
-                await events.ListOfCaseAsync(caseId, after, limit, cancellation), after));
+        if (await cases.FindAsync(caseId, cancellation) is null)
+        {
+            return ChangeAnswers.NotFound(What);
+        }
+
+        var found = await events.ListOfCaseAsync(caseId, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page([.. found.Select(EventResponse.Of)], limit, one => one.Position));
     }
 
     private static async Task<Changed> ApplyAsync(

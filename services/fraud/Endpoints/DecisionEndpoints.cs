@@ -123,11 +123,18 @@ internal static class DecisionEndpoints
                 statusCode: StatusCodes.Status404NotFound);
 
     private static async Task<Results<Ok<VerificationPage>, ValidationProblem>> GetVerification(
-        DecisionVerification verification, CancellationToken cancellation, string after = "", int limit = 100)
+        DecisionVerification verification,
+        [AsParameters] KeyPaging paging,
+        CancellationToken cancellation,
+        int limit = 100)
     {
-        var problems = Page.Problems(0, limit);
-        return problems.Count > 0
-            ? TypedResults.ValidationProblem(problems)
-            : TypedResults.Ok(await verification.VerifyAsync(after, limit, cancellation));
+        if (paging.Validate(limit) is { Count: > 0 } problems)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var page = await verification.VerifyAsync(paging.Key, limit, cancellation);
+        paging.LinkNext(page.Items, limit, one => one.PaymentId);
+        return TypedResults.Ok(page);
     }
 }

@@ -44,16 +44,16 @@ internal static class LabelEndpoints
     }
 
     private static async Task<Results<Ok<Page<Label>>, ValidationProblem>> GetLabels(
-        LabelStore labels, CancellationToken cancellation, long after = 0, int limit = 100)
+        LabelStore labels, [AsParameters] PositionPaging paging, CancellationToken cancellation, int limit = 100)
     {
-        var problems = Page.Problems(after, limit);
+        var problems = paging.Validate(limit);
         if (problems.Count > 0)
         {
             return TypedResults.ValidationProblem(problems);
         }
 
-        var found = await labels.ListAsync(after, limit, cancellation);
-        return TypedResults.Ok(new Page<Label> { Items = found, Next = found.Count > 0 ? found[^1].Position : after });
+        var found = await labels.ListAsync(paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
     }
 }
 

@@ -64,9 +64,13 @@ internal static class ListEndpoints
     }
 
     private static async Task<Results<Ok<Page<ListEntry>>, ValidationProblem, ProblemHttpResult>> GetListEntries(
-        string name, ListStore lists, CancellationToken cancellation, long after = 0, int limit = 100)
+        string name,
+        ListStore lists,
+        [AsParameters] PositionPaging paging,
+        CancellationToken cancellation,
+        int limit = 100)
     {
-        var problems = Page.Problems(after, limit);
+        var problems = paging.Validate(limit);
         if (problems.Count > 0)
         {
             return TypedResults.ValidationProblem(problems);
@@ -77,9 +81,8 @@ internal static class ListEndpoints
             return Missing();
         }
 
-        var found = await lists.PageAsync(name, after, limit, cancellation);
-        return TypedResults.Ok(
-            new Page<ListEntry> { Items = found, Next = found.Count > 0 ? found[^1].Position : after });
+        var found = await lists.PageAsync(name, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
     }
 
     private static async Task<Results<Ok<ListEntry>, ValidationProblem, ProblemHttpResult>> PostListEntry(

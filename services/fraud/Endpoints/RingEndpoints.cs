@@ -1,6 +1,7 @@
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -24,9 +25,13 @@ internal static class RingEndpoints
     }
 
     private static async Task<Results<Ok<Page<Ring>>, ValidationProblem>> GetRings(
-        RingReader rings, CancellationToken cancellation, int least = Smallest, long after = 0, int limit = 100)
+        RingReader rings,
+        [AsParameters] PositionPaging paging,
+        CancellationToken cancellation,
+        int least = Smallest,
+        int limit = 100)
     {
-        var problems = Page.Problems(after, limit);
+        var problems = paging.Validate(limit);
         if (least is < Smallest or > Largest)
         {
             problems[nameof(least)] = [$"Must be between {Smallest} and {Largest}."];
@@ -37,8 +42,8 @@ internal static class RingEndpoints
             return TypedResults.ValidationProblem(problems);
         }
 
-        var found = await rings.ListAsync(least, after, limit, cancellation);
-        return TypedResults.Ok(new Page<Ring> { Items = found, Next = found.Count > 0 ? found[^1].Position : after });
+        var found = await rings.ListAsync(least, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
     }
 
     private static async Task<Results<Ok<RingDetail>, ProblemHttpResult>> GetRing(

@@ -108,7 +108,7 @@ internal sealed record VerificationPage
     /// <summary>How many of them do not follow from their vectors.</summary>
     public required int Differing { get; init; }
 
-    /// <summary>What to send as <c>after</c> for the part that follows.</summary>
+    /// <summary>The cursor of the next page.</summary>
     public required string Next { get; init; }
 }
 

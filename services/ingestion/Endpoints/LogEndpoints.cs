@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
@@ -40,18 +41,19 @@ internal static class LogEndpoints
     private static async Task GetLog(
         HttpContext context,
         LogReader log,
-        string? after,
+        [AsParameters] Paging paging,
+        [Description(Paging.Deprecated)] string? after,
         string? kinds,
         CancellationToken cancellation,
         int limit = 2_000,
         bool customEvents = false,
         bool anonymousInteractions = true)
     {
-        if (!LogCursor.TryParse(after, out var cursor))
+        if (!LogCursor.TryParse(string.IsNullOrEmpty(paging.Cursor) ? after : paging.Cursor, out var cursor))
         {
             await TypedResults.Problem(
                 title: "Unknown cursor",
-                detail: "after must be a value of next, or be left out.",
+                detail: "cursor must be a value of next, or be left out.",
                 statusCode: StatusCodes.Status400BadRequest).ExecuteAsync(context);
             return;
         }
@@ -78,6 +80,11 @@ internal static class LogEndpoints
 
         var next = rows.Count == 0 ? cursor : rows[^1].Cursor;
         var caughtUp = !isFull && !await log.HasMoreAsync(next, cancellation);
+        if (!caughtUp)
+        {
+            paging.LinkNext(next);
+        }
+
         context.Response.ContentType = "application/json";
         await using var writer = new Utf8JsonWriter(context.Response.BodyWriter);
         Write(writer, rows, next, caughtUp);

@@ -28,12 +28,16 @@ internal static class RejectionEndpoints
     }
 
     private static async Task<Results<Ok<RejectedPage>, ProblemHttpResult>> ListRejected(
-        RejectionStore rejections, string? reason, string? cursor, CancellationToken cancellation, int limit = 50)
+        RejectionStore rejections,
+        string? reason,
+        [AsParameters] Paging paging,
+        CancellationToken cancellation,
+        int limit = 50)
     {
         long? before = null;
-        if (!string.IsNullOrEmpty(cursor))
+        if (!string.IsNullOrEmpty(paging.Cursor))
         {
-            if (!long.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var position))
+            if (!long.TryParse(paging.Cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var position))
             {
                 return TypedResults.Problem(
                     title: "Unknown cursor",
@@ -46,7 +50,7 @@ internal static class RejectionEndpoints
 
         var most = Math.Clamp(limit, 1, MostRows);
         var rows = await rejections.ListAsync(reason, before, most, cancellation);
-        var next = rows.Count == most ? rows[^1].Position.ToString(CultureInfo.InvariantCulture) : null;
+        var next = paging.LinkNext(rows, most, row => row.Position);
         return TypedResults.Ok(new RejectedPage([.. rows.Select(RejectedItem.Of)], next));
     }
 

@@ -26,7 +26,7 @@ internal sealed class InteractionMapping(MoneyReader money)
             AnonymousId = envelope.AnonymousId,
             ProductId = IsAboutProduct(kind) ? ProductIds.Read(properties) : null,
             ProductIds = ShowsProducts(kind) ? ProductsOf(describing) : null,
-            Category = Categories.Clean(describing.Description("category")),
+            Category = CategoryPath.Clean(describing.Description("category")),
             Quantity = IsCartChange(kind) ? Quantity(properties) : 1,
             Price = IsAboutProduct(kind) ? money.Price(describing, "price", envelope.OccurredAt) : null,
             Rating = kind == InteractionKind.ProductReviewed ? Rating(properties) : null,

@@ -64,7 +64,7 @@ internal sealed class ProductReader(
             Version = 0,
             Name = name ?? (isMerged ? id : ""),
             Brand = fields.Description("brand"),
-            Category = Categories.Clean(fields.Description("category")),
+            Category = CategoryPath.Clean(fields.Description("category")),
             Price = _money.Price(fields, "price", changedAt),
             Cost = _money.Price(fields, "cost", changedAt),
             Stock = stock,

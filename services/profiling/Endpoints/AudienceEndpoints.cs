@@ -117,8 +117,8 @@ internal static class AudienceEndpoints
 
     private static async Task<Results<Ok<Page<Audience>>, ValidationProblem>> GetAudiences(
         AudienceStore store,
+        [AsParameters] Paging paging,
         CancellationToken cancellation,
-        Guid? cursor = null,
         int limit = 100,
         bool retired = false)
     {
@@ -127,9 +127,14 @@ internal static class AudienceEndpoints
             return problem;
         }
 
-        var found = await store.ListAsync(cursor ?? Guid.Empty, limit, retired, cancellation);
-        return TypedResults.Ok(new Page<Audience>(
-            found, found.Count == limit ? found[^1].AudienceId.ToString() : null));
+        var after = Guid.Empty;
+        if (!string.IsNullOrEmpty(paging.Cursor) && !Guid.TryParse(paging.Cursor, out after))
+        {
+            return Refusals.Field("cursor", "Must be a value of next.");
+        }
+
+        var found = await store.ListAsync(after, limit, retired, cancellation);
+        return TypedResults.Ok(new Page<Audience>(found, paging.LinkNext(found, limit, one => one.AudienceId)));
     }
 
     private static async Task<Results<Ok<Audience>, ProblemHttpResult>> GetAudience(
@@ -141,8 +146,8 @@ internal static class AudienceEndpoints
             Guid id,
             AudienceStore store,
             ProfileStore profiles,
+            [AsParameters] Paging paging,
             CancellationToken cancellation,
-            string cursor = "",
             int limit = 100)
     {
         if (WrongLimit(limit) is { } problem)
@@ -155,10 +160,10 @@ internal static class AudienceEndpoints
             return Unknown();
         }
 
-        var members = await store.ReadMembersAsync(id, cursor, limit, cancellation);
+        var members = await store.ReadMembersAsync(id, paging.Cursor ?? "", limit, cancellation);
         return TypedResults.Ok(new Page<AudienceMember>(
             await DescribeAsync(members, profiles, cancellation),
-            members.Count == limit ? members[^1].CustomerId : null));
+            paging.LinkNext(members, limit, member => member.CustomerId)));
     }
 
     private static async Task<IResult> ExportAudience(

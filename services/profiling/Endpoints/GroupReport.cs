@@ -14,15 +14,15 @@ internal static class GroupReport
     public static async Task<Results<Ok<IReadOnlyList<CustomerGroup>>, ValidationProblem, FileContentHttpResult>>
         GetAsync(
             GroupStore groups,
+            [AsParameters] OffsetPaging paging,
             CancellationToken cancellation,
             string by = "age,gender",
-            int skip = 0,
             int limit = 1_000,
             string format = CsvFile.Json)
     {
         string[] names = [.. by.Split(',', StringSplitOptions.TrimEntries).Distinct()];
         if (names.Length > MostNames || names.Except(Grouping.Names).Any()
-            || skip < 0 || limit is < 1 or > LongestPage || format is not (CsvFile.Json or CsvFile.Csv))
+            || paging.Offset < 0 || limit is < 1 or > LongestPage || format is not (CsvFile.Json or CsvFile.Csv))
         {
             return TypedResults.ValidationProblem(new Dictionary<string, string[]>
             {
@@ -34,7 +34,7 @@ internal static class GroupReport
             });
         }
 
-        var rows = await groups.ReadAsync(names, skip, limit, cancellation);
+        var rows = paging.Page(await groups.ReadAsync(names, paging.Offset, limit, cancellation), limit);
         return format == CsvFile.Json
             ? TypedResults.Ok(rows)
             : CsvFile.Of(

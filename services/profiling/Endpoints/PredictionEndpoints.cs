@@ -35,14 +35,14 @@ internal static class PredictionEndpoints
     private static async Task<Results<Ok<IReadOnlyList<ScoredCustomer>>, ValidationProblem, FileContentHttpResult>>
         GetAllPredictions(
             ScoredCustomers scored,
+            [AsParameters] OffsetPaging paging,
             CancellationToken cancellation,
             string sort = "atRisk",
             string? segment = null,
             string format = CsvFile.Json,
-            int skip = 0,
             int limit = 50)
     {
-        if (!ScoredCustomers.Orders.Contains(sort) || format is not (CsvFile.Json or CsvFile.Csv) || skip < 0
+        if (!ScoredCustomers.Orders.Contains(sort) || format is not (CsvFile.Json or CsvFile.Csv) || paging.Offset < 0
             || limit is < 1 or > LongestPage)
         {
             return TypedResults.ValidationProblem(new Dictionary<string, string[]>
@@ -55,7 +55,7 @@ internal static class PredictionEndpoints
             });
         }
 
-        var rows = await scored.ReadAsync(sort, segment, skip, limit, cancellation);
+        var rows = paging.Page(await scored.ReadAsync(sort, segment, paging.Offset, limit, cancellation), limit);
         return format == CsvFile.Json
             ? TypedResults.Ok(rows)
             : CsvFile.Of(

@@ -92,8 +92,8 @@ internal static class ProfileEndpoints
             string segment,
             CurrentSegments current,
             SegmentStore store,
+            [AsParameters] Paging paging,
             CancellationToken cancellation,
-            string cursor = "",
             int limit = 100)
     {
         if (limit is < 1 or > LongestPage)
@@ -107,7 +107,9 @@ internal static class ProfileEndpoints
             return refusal;
         }
 
-        return TypedResults.Ok(await store.ReadCustomersAsync(segment, cursor, limit, cancellation));
+        var customers = await store.ReadCustomersAsync(segment, paging.Cursor ?? "", limit, cancellation);
+        paging.LinkNext(customers, limit, customer => customer);
+        return TypedResults.Ok(customers);
     }
 
     // Centres are z-scores of log1p.

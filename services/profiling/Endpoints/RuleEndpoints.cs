@@ -37,12 +37,13 @@ internal static class RuleEndpoints
 
     private static async Task<Results<Ok<IEnumerable<RuleAnswer>>, ValidationProblem, ProblemHttpResult>> GetRules(
         [AsParameters] RuleQuery query,
+        [AsParameters] OffsetPaging paging,
         CurrentRules current,
         CurrentSegments segments,
         SegmentStore store,
         CancellationToken cancellation)
     {
-        if (query.FindFault() is { } fault)
+        if (query.FindFault(paging.Offset) is { } fault)
         {
             return Invalid(fault);
         }
@@ -53,7 +54,8 @@ internal static class RuleEndpoints
         }
 
         var served = current.Served;
-        return TypedResults.Ok(query.Select(served).Select(rule => RuleAnswer.Of(rule, served)));
+        var rules = paging.Page([.. query.Select(served, paging.Offset)], query.Limit);
+        return TypedResults.Ok(rules.Select(rule => RuleAnswer.Of(rule, served)));
     }
 
     private static Results<Ok<IEnumerable<RuleAnswer>>, ValidationProblem> CompleteBasket(

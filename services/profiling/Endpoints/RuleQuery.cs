@@ -1,5 +1,6 @@
 using Ecom.Profiling.Rules;
 using Ecom.Profiling.Storage;
+using Ecom.ServiceDefaults.Cleaning;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Profiling.Endpoints;
@@ -12,7 +13,6 @@ namespace Ecom.Profiling.Endpoints;
 /// <param name="MinLift">Least lift.</param>
 /// <param name="MinConfidence">Least confidence.</param>
 /// <param name="Sort">confidence, lift or support.</param>
-/// <param name="Skip">Rules before the page.</param>
 /// <param name="Limit">Rules of the page.</param>
 /// <param name="Source">One of <see cref="RuleSource"/>.</param>
 /// <param name="MaxPValue">Greatest chance of finding a rule by luck.</param>
@@ -24,7 +24,6 @@ internal sealed record RuleQuery(
     [FromQuery(Name = "minLift")] double MinLift = 0,
     [FromQuery(Name = "minConfidence")] double MinConfidence = 0,
     [FromQuery(Name = "sort")] string Sort = "confidence",
-    [FromQuery(Name = "skip")] int Skip = 0,
     [FromQuery(Name = "limit")] int Limit = 50,
     [FromQuery(Name = "source")] string Source = RuleSource.Exact,
     [FromQuery(Name = "maxPValue")] double? MaxPValue = null)
@@ -33,9 +32,9 @@ internal sealed record RuleQuery(
     private static readonly string[] _orders = ["confidence", "lift", "support"];
 
     /// <summary>What is wrong with the question; null if nothing is.</summary>
-    public string? FindFault()
+    public string? FindFault(int offset)
     {
-        if (Skip < 0 || Limit is < 1 or > LongestPage || !_orders.Contains(Sort) || !RuleSource.All.Contains(Source)
+        if (offset < 0 || Limit is < 1 or > LongestPage || !_orders.Contains(Sort) || !RuleSource.All.Contains(Source)
             || !RuleItems.All.Contains(Between))
         {
             return $"limit 1 to {LongestPage}, skip at least 0, sort one of {string.Join(", ", _orders)}, "
@@ -48,7 +47,7 @@ internal sealed record RuleQuery(
             return $"Rules of a segment and between categories are all exact: leave out source={Source}.";
         }
 
-        if (Category is not null && CategoryPath.Clean(Category).Length == 0)
+        if (Category is not null && string.IsNullOrWhiteSpace(CategoryPath.Clean(Category)))
         {
             return "category: a name like Lights, or a path like Home / Lights.";
         }
@@ -59,20 +58,20 @@ internal sealed record RuleQuery(
     }
 
     /// <summary>The rules of the page.</summary>
-    public IEnumerable<MinedRule> Select(ServedRules served)
+    public IEnumerable<MinedRule> Select(ServedRules served, int offset)
     {
         var rules = served.List(Between, Segment).Where(rule => rule.Source == Source
             && rule.Lift >= MinLift
             && (MaxPValue is null || rule.PValue <= MaxPValue)
             && rule.Confidence >= MinConfidence
             && (Product is null || rule.Consequent == Product || rule.Antecedent.Contains(Product)));
-        rules = Category is null ? rules : served.About(rules, CategoryPath.Clean(Category));
+        rules = Category is null ? rules : served.About(rules, CategoryPath.CleanFilter(Category.Trim()));
         var sorted = Sort switch
         {
             "lift" => rules.OrderByDescending(rule => rule.Lift),
             "support" => rules.OrderByDescending(rule => rule.Support),
             _ => rules,
         };
-        return sorted.Skip(Skip).Take(Limit);
+        return sorted.Skip(offset).Take(Limit);
     }
 }

@@ -1,5 +1,6 @@
 using Ecom.Algorithms.Association;
 using Ecom.Profiling.Storage;
+using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Profiling.Rules;
 

@@ -1,5 +1,6 @@
 using Ecom.Algorithms.Association;
 using Ecom.Profiling.Storage;
+using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Profiling.Rules;
@@ -118,7 +119,7 @@ internal sealed class ServedRules
 
         bool IsWithin(MinedRule rule, string id) => known.TryGetValue(id, out var isWithin)
             ? isWithin
-            : known[id] = CategoryPath.IsWithin(
+            : known[id] = CategoryPath.ContainsLevels(
                 rule.Between == RuleItems.Categories ? id : _products.GetValueOrDefault(id)?.Category ?? "", category);
     }
 

@@ -7,6 +7,6 @@ internal sealed record RuleProduct
 
     public required string Name { get; init; }
 
-    /// <summary>As a <see cref="Rules.CategoryPath"/>; empty without one.</summary>
+    /// <summary>A path such as "Home / Lights", or empty if the product has no category.</summary>
     public required string Category { get; init; }
 }

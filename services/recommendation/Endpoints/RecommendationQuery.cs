@@ -166,7 +166,7 @@ internal readonly struct RecommendationQuery
     {
         var filter = new ProductFilter
         {
-            Categories = [.. (Category ?? []).Select(one => Categories.Clean(one) ?? one)],
+            Categories = [.. (Category ?? []).Select(one => CategoryPath.CleanFilter(one))],
             Brands = Brand ?? [],
             Attributes = Attribute ?? [],
             PriceMin = PriceMin,

@@ -1,4 +1,5 @@
 using Ecom.Recommendation.Lists;
+using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Recommendation.Placements;
 
@@ -35,7 +36,7 @@ internal sealed record ProductFilter
     /// <summary>A product about which the catalogue does not tell what is asked does not fit.</summary>
     public bool Fits(ProductFacts facts) =>
         facts.Master is { } master
-        && (Categories.Count == 0 || CategoryPath.IsWithin(master.Category, Categories))
+        && (Categories.Count == 0 || CategoryPath.IsWithinAny(master.Category, Categories))
         && (Brands.Count == 0 || IsOf(master.Brand))
         && (Attributes.Count == 0 || HasAttributes(master.Attributes))
         && (PriceMin is null || master.Price >= PriceMin)

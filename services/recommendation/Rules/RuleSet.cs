@@ -328,7 +328,7 @@ internal sealed class RuleSet
     {
         private readonly RuleCondition _when = rule.Plan.When with
         {
-            Categories = [.. rule.Plan.When.Categories.Select(one => Categories.Clean(one) ?? one)],
+            Categories = [.. rule.Plan.When.Categories.Select(one => CategoryPath.CleanFilter(one))],
         };
 
         private readonly FrozenSet<string>? _products = SetOf(rule.Plan.When.Products, StringComparer.Ordinal);
@@ -365,7 +365,7 @@ internal sealed class RuleSet
             var master = candidate.Master;
             return (_products is null || _products.Contains(candidate.ProductId))
                 && (_brands is null || (master?.Brand is { } brand && _brands.Contains(brand)))
-                && (_isOfAnyCategory || CategoryPath.IsWithin(master?.Category, _when.Categories))
+                && (_isOfAnyCategory || CategoryPath.IsWithinAny(master?.Category, _when.Categories))
                 && IsWithin(master?.Price, _when.PriceFrom, _when.PriceTo)
                 && IsWithin(master?.Stock, _when.StockFrom, _when.StockTo);
         }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Security.Claims;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.Training.Storage;
 using Ecom.Training.Trainers;
@@ -73,11 +74,11 @@ internal static class RunEndpoints
 
     private static async Task<Results<Ok<RunPage>, ValidationProblem>> ListAsync(
         RunStore runs,
+        [AsParameters] Paging paging,
         CancellationToken cancellation,
         string? state = null,
         string? trainer = null,
-        int limit = 50,
-        string? cursor = null)
+        int limit = 50)
     {
         if (state is not null && !RunState.All.Contains(state))
         {
@@ -90,18 +91,18 @@ internal static class RunEndpoints
         }
 
         long position = 0;
-        if (cursor is not null
-            && !long.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out position))
+        if (paging.Cursor is not null
+            && !long.TryParse(paging.Cursor, NumberStyles.None, CultureInfo.InvariantCulture, out position))
         {
             return Invalid("cursor", "Must be a value of next.");
         }
 
         var rows = await runs.ListAsync(
-            state, trainer, cursor is null ? null : position, limit, cancellation);
+            state, trainer, paging.Cursor is null ? null : position, limit, cancellation);
         return TypedResults.Ok(new RunPage
         {
             Runs = [.. rows.Select(RunResponse.Of)],
-            Next = rows.Count == limit ? rows[^1].Position.ToString(CultureInfo.InvariantCulture) : null,
+            Next = paging.LinkNext(rows, limit, row => row.Position),
         });
     }
 

@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -8,7 +9,6 @@ namespace Ecom.ServiceDefaults.Webhooks;
 /// <summary>Deliveries of a webhook, with its dead letters: list, replay.</summary>
 internal static class DeliveryEndpoints
 {
-    private const int LongestPage = 500;
     private static readonly string[] _states = ["pending", "delivered", "dead"];
 
     public static void MapDeliveries(this RouteGroupBuilder webhooks)
@@ -30,22 +30,12 @@ internal static class DeliveryEndpoints
         Guid webhookId,
         WebhookStore webhooks,
         DeliveryStore deliveries,
+        [AsParameters] PositionPaging paging,
         CancellationToken cancellation,
         string? state = null,
-        long after = 0,
         int limit = 100)
     {
-        var problems = new Dictionary<string, string[]>();
-        if (after < 0)
-        {
-            problems[nameof(after)] = ["Must be 0, or a value of next."];
-        }
-
-        if (limit is < 1 or > LongestPage)
-        {
-            problems[nameof(limit)] = [$"Must be between 1 and {LongestPage}."];
-        }
-
+        var problems = paging.Validate(limit);
         if (state is not null && !_states.Contains(state))
         {
             problems[nameof(state)] = [$"One of: {string.Join(", ", _states)}."];
@@ -61,8 +51,8 @@ internal static class DeliveryEndpoints
             return WebhookEndpoints.NotFound();
         }
 
-        var found = await deliveries.ListAsync(webhookId, state, after, limit, cancellation);
-        return TypedResults.Ok(new Page<Delivery> { Items = found, Next = found.Count > 0 ? found[^1].Number : after });
+        var found = await deliveries.ListAsync(webhookId, state, paging.Position, limit, cancellation);
+        return TypedResults.Ok(paging.Page(found, limit, one => one.Number));
     }
 
     private static async Task<Results<Ok<ReplayResponse>, ProblemHttpResult>> ReplayDelivery(

@@ -67,12 +67,3 @@ internal sealed record TestResponse
     /// <summary>What went wrong; null if nothing.</summary>
     public required string? Error { get; init; }
 }
-
-/// <summary>A part of a list.</summary>
-internal sealed record Page<T>
-{
-    public required IReadOnlyList<T> Items { get; init; }
-
-    /// <summary>What to send as <c>after</c> for the part that follows.</summary>
-    public required long Next { get; init; }
-}

@@ -139,6 +139,38 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
         }
     }
 
+    [Fact]
+    public async Task A_category_is_found_in_any_case_and_with_any_separator()
+    {
+        Assert.Equal(["tea", "cola"], await FindAsync("category=drinks"));
+        Assert.Equal(["tea"], await FindAsync("category=DRINKS%3Etea"));
+        Assert.Equal(2, Assert.Single(await ReadTotalsAsync("category=drinks/")).Products);
+
+        using var ops = Shop.Service.CreateClient("ops");
+        using var promotion = await ops.PutAsJsonAsync(
+            "/v1/promotions/tea-week",
+            new { category = "drinks/tea", discount = 0.1, firstDay = "2026-12-01", lastDay = "2026-12-07" });
+        using var closed = await ops.PutAsJsonAsync(
+            "/v1/events/closing", new { category = "drinks/tea", kind = "closed", firstDay = "2026-11-25" });
+
+        Assert.Equal((HttpStatusCode.OK, HttpStatusCode.OK), (promotion.StatusCode, closed.StatusCode));
+        Assert.Single(await Shop.ReadAsync<List<JsonElement>>("/v1/promotions?productId=tea"));
+        Assert.Empty(await Shop.ReadAsync<List<JsonElement>>("/v1/promotions?productId=cola"));
+        await Eventually.ReadAsync(
+            () => Shop.ReadAsync<Forecast>("/v1/products/tea/forecast"), f => On(f, 11, 25) == 0);
+        Assert.True(On(await Shop.ReadAsync<Forecast>("/v1/products/cola/forecast"), 11, 25) > 2);
+    }
+
+    [Fact]
+    public async Task The_links_lead_through_all_pages_and_keep_the_filters()
+    {
+        using var client = Shop.Service.CreateClient("read");
+
+        var pages = await Pages.ReadAllAsync(client, "/v1/forecasts?category=Drinks&sort=productId&skip=0&limit=1");
+
+        Assert.Equal(["cola", "tea", ""], Pages.Join(pages, "productId"));
+    }
+
     private static double On(Forecast forecast, int month, int day) =>
         forecast.Days.Single(one => one.Day == new DateOnly(2026, month, day)).Expected;
 

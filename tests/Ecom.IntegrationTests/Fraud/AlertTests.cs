@@ -11,6 +11,7 @@ using Ecom.Fraud.Cases;
 using Ecom.Fraud.Endpoints;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -12,6 +12,7 @@ using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using MassTransit;

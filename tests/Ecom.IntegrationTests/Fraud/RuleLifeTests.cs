@@ -10,6 +10,7 @@ using Ecom.Fraud.Endpoints;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -211,6 +212,8 @@ public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFix
         var listed = await AssessAsync("list-2", 500, card: "f-2");
         Assert.Equal(FraudDecision.Block, listed.Decision);
         Assert.Equal(2, (await ReadAsync<Page<ListEntry>>(_author, Entries)).Items.Count);
+        var pages = await Pages.ReadAllAsync(_author, $"{Entries}?limit=1");
+        Assert.Equal(["Police", "For an hour", ""], Pages.Join(pages, "reason"));
         Assert.Equal(
             HttpStatusCode.NoContent, (await _author.DeleteAsync($"{Entries}/{entry.Position}")).StatusCode);
         Assert.Equal(HttpStatusCode.NotFound, (await _author.DeleteAsync($"{Entries}/{entry.Position}")).StatusCode);

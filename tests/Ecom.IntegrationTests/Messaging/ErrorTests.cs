@@ -141,6 +141,8 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
             .Select(item => item.GetProperty("id").GetGuid());
         Assert.Equal(3, ids.Distinct().Count());
         Assert.Equal(1, second.GetProperty("items").GetArrayLength());
+        var byCursor = await Service.GetAsync($"/v1/errors?limit=2&cursor={first.GetProperty("next").GetString()}");
+        Assert.Equal($"{second.GetProperty("items")}", $"{byCursor.GetProperty("items")}");
     }
 
     [Fact]

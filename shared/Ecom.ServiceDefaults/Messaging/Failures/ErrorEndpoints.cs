@@ -1,4 +1,6 @@
+using System.ComponentModel;
 using System.Globalization;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -36,7 +38,8 @@ internal static class ErrorEndpoints
         ParkedMessages parked,
         string? queue,
         string? type,
-        string? before,
+        [AsParameters] Paging paging,
+        [Description(Paging.Deprecated)] string? before,
         CancellationToken cancellation,
         string state = ParkedMessage.Parked,
         int limit = 50)
@@ -47,11 +50,11 @@ internal static class ErrorEndpoints
         }
 
         long? position = null;
-        if (!string.IsNullOrEmpty(before))
+        if ((Given(paging.Cursor) ?? before) is { Length: > 0 } cursor)
         {
-            if (!long.TryParse(before, NumberStyles.None, CultureInfo.InvariantCulture, out var value))
+            if (!long.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var value))
             {
-                return Invalid("Unknown cursor", "before must be a value of next, or be left out.");
+                return Invalid("Unknown cursor", "cursor must be a value of next, or be left out.");
             }
 
             position = value;
@@ -61,7 +64,7 @@ internal static class ErrorEndpoints
         var most = Math.Clamp(limit, 1, MostRows);
         var rows = await parked.ListAsync(filter, position, most, cancellation);
         var counts = await parked.CountAsync(filter, cancellation);
-        var next = rows.Count == most ? rows[^1].Position.ToString(CultureInfo.InvariantCulture) : null;
+        var next = paging.LinkNext(rows, most, row => row.Position);
         return TypedResults.Ok(new ErrorPage([.. rows.Select(ErrorItem.Of)], next, counts));
     }
 

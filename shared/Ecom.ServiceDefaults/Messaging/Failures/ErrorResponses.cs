@@ -5,7 +5,7 @@ namespace Ecom.ServiceDefaults.Messaging.Failures;
 
 /// <summary>A page of failed messages.</summary>
 /// <param name="Items">Newest first.</param>
-/// <param name="Next">Value of <c>before</c> for the next page; null if this is the last.</param>
+/// <param name="Next">The cursor of the next page; null if this is the last.</param>
 /// <param name="Counts">All that fit the filter, by queue and fault.</param>
 internal sealed record ErrorPage(IReadOnlyList<ErrorItem> Items, string? Next, IReadOnlyList<ParkedCount> Counts);
 

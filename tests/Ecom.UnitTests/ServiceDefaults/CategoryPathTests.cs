@@ -1,6 +1,6 @@
-using Ecom.Profiling.Rules;
+using Ecom.ServiceDefaults.Cleaning;
 
-namespace Ecom.UnitTests.Profiling;
+namespace Ecom.UnitTests.ServiceDefaults;
 
 public sealed class CategoryPathTests
 {
@@ -15,7 +15,24 @@ public sealed class CategoryPathTests
     [InlineData("Home", "Home / Lights", false)]
     [InlineData("", "Home", false)]
     public void A_category_holds_what_lies_below_it(string path, string category, bool isWithin) =>
-        Assert.Equal(isWithin, CategoryPath.IsWithin(path, category));
+        Assert.Equal(isWithin, CategoryPath.ContainsLevels(path, category));
+
+    [Theory]
+    [InlineData("Bags", "bags", true)]
+    [InlineData("Küche / Töpfe", "KÜCHE", true)]
+    [InlineData("Home / Lights / Lamps", "home>lights", true)]
+    [InlineData("Home / Lights", "Lights", false)]
+    [InlineData("Bagsuits", "Bags", false)]
+    [InlineData("Home", "Home / Lights", false)]
+    [InlineData("Home", "/", false)]
+    [InlineData(null, "Home", false)]
+    public void A_filter_matches_from_the_top_level_in_any_spelling(string? path, string filter, bool matches)
+    {
+        var category = CategoryPath.CleanFilter(filter);
+
+        Assert.Equal(matches, CategoryPath.IsWithin(path, category));
+        Assert.Equal(matches, CategoryPath.IsWithinAny(path, ["Toys", category]));
+    }
 
     [Fact]
     public void A_path_has_the_categories_of_all_its_levels()
