@@ -10,6 +10,7 @@ using Ecom.Fraud.Endpoints;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Storage;
+using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
