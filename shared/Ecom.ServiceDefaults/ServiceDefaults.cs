@@ -3,6 +3,7 @@ using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Messaging.Failures;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -39,7 +40,7 @@ public static class ServiceDefaults
         builder.AddApiKeys();
         builder.AddProblems();
         builder.AddHealth();
-        builder.Services.AddOpenApi();
+        builder.Services.AddApiReference(service);
         return builder;
     }
 

@@ -4,6 +4,7 @@ using Ecom.Console.Otlp;
 using Ecom.Console.Otlp.Wire;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Google.Protobuf;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
@@ -21,16 +22,22 @@ internal static class OtlpEndpoints
             .WithOwnBodyLimit()
             .RequireScope(Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveTraces))
+            .WithBody<Stream>(MediaType)
+            .Produces<Stream>(contentType: MediaType)
             .WithSummary("Takes spans (OTLP/HTTP, protobuf). The answer counts spans that could not be kept.");
         app.MapPost("/v1/logs", ReceiveLogs)
             .WithOwnBodyLimit()
             .RequireScope(Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveLogs))
+            .WithBody<Stream>(MediaType)
+            .Produces<Stream>(contentType: MediaType)
             .WithSummary("Takes log records (OTLP/HTTP, protobuf). Kept: severity warning and above, inside a trace.");
         app.MapPost("/v1/metrics", ReceiveMetrics)
             .WithOwnBodyLimit()
             .RequireScope(Scopes.Ingest, Scopes.Ops)
             .WithName(nameof(ReceiveMetrics))
+            .WithBody<Stream>(MediaType)
+            .Produces<Stream>(contentType: MediaType)
             .WithSummary("Accepts metrics and drops them: Prometheus reads them from each service's /metrics.");
     }
 

@@ -1,6 +1,7 @@
 using Ecom.Console.Storage;
 using Ecom.Console.Traces;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Console.Endpoints;
@@ -17,6 +18,8 @@ internal static class TraceEndpoints
         app.MapGet("/v1/traces", FindTraces)
             .RequireScope(Scopes.Ops)
             .WithName(nameof(FindTraces))
+            .WithParameter("from", "The start of the period to search.")
+            .WithParameter("to", "The end of the period to search.")
             .WithSummary("Traces with a matching span, newest first.");
     }
 

@@ -3,6 +3,7 @@ using Ecom.Console.Traces;
 
 namespace Ecom.Console.Endpoints;
 
+/// <summary>A trace with its spans and log records.</summary>
 internal sealed record TraceResponse
 {
     public required string TraceId { get; init; }
@@ -16,12 +17,14 @@ internal sealed record TraceResponse
     public required IReadOnlyList<LogResponse> Logs { get; init; }
 }
 
+/// <summary>A span of a trace.</summary>
 internal sealed record SpanResponse
 {
     public required string TraceId { get; init; }
 
     public required string SpanId { get; init; }
 
+    /// <summary>The id of the parent span. Null for a root span.</summary>
     public required string? ParentId { get; init; }
 
     public required string Service { get; init; }
@@ -33,6 +36,7 @@ internal sealed record SpanResponse
 
     public required DateTimeOffset StartedAt { get; init; }
 
+    /// <summary>The duration in milliseconds.</summary>
     public required double DurationMs { get; init; }
 
     /// <summary>unset, ok or error.</summary>
@@ -40,6 +44,7 @@ internal sealed record SpanResponse
 
     public required string? StatusMessage { get; init; }
 
+    /// <summary>The span's OpenTelemetry attributes by name.</summary>
     public required JsonElement Attributes { get; init; }
 
     /// <summary>Array of {at, name, attributes}.</summary>
@@ -66,6 +71,7 @@ internal sealed record SpanResponse
     };
 }
 
+/// <summary>A log record of a trace.</summary>
 internal sealed record LogResponse
 {
     public required string? SpanId { get; init; }
@@ -77,8 +83,10 @@ internal sealed record LogResponse
 
     public required DateTimeOffset LoggedAt { get; init; }
 
+    /// <summary>The log message.</summary>
     public required string Body { get; init; }
 
+    /// <summary>The record's OpenTelemetry attributes by name.</summary>
     public required JsonElement Attributes { get; init; }
 
     public static LogResponse Of(LogRecord log) => new()
@@ -92,11 +100,13 @@ internal sealed record LogResponse
     };
 }
 
+/// <summary>The traces that match a search.</summary>
 internal sealed record TraceListResponse
 {
     public required IReadOnlyList<TraceSummaryResponse> Traces { get; init; }
 }
 
+/// <summary>The summary of a trace.</summary>
 internal sealed record TraceSummaryResponse
 {
     public required string TraceId { get; init; }
@@ -107,16 +117,21 @@ internal sealed record TraceSummaryResponse
     /// <summary>Name of the root span, or of the earliest one kept.</summary>
     public required string Name { get; init; }
 
+    /// <summary>The service of the root span.</summary>
     public required string Service { get; init; }
 
+    /// <summary>All services that took part.</summary>
     public required IReadOnlyList<string> Services { get; init; }
 
     public required DateTimeOffset StartedAt { get; init; }
 
+    /// <summary>The duration in milliseconds.</summary>
     public required double DurationMs { get; init; }
 
+    /// <summary>The number of spans.</summary>
     public required int Spans { get; init; }
 
+    /// <summary>The number of failed spans.</summary>
     public required int Errors { get; init; }
 
     public static TraceSummaryResponse Of(TraceSummary trace) => new()

@@ -2,6 +2,7 @@ using Ecom.FeatureStore.Storage;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.FeatureStore.Endpoints;
@@ -14,6 +15,8 @@ internal static class ConsistencyEndpoints
     public static void MapConsistency(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/consistency/{entity}", GetConsistency)
             .WithName(nameof(GetConsistency))
+            .WithParameter("entity", "The kind of entity, such as customer or product.")
+            .WithParameter("sample", "The number of entities to compare, from 1 to 200.")
             .WithSummary("Compares current values of recent entities with history.")
             .RequireScope(Scopes.Ops);
 

@@ -3,6 +3,7 @@ namespace Ecom.FeatureStore.Endpoints;
 /// <summary>The features of an entity.</summary>
 internal sealed record EntityFeatures
 {
+    /// <summary>The kind of entity, such as customer.</summary>
     public required string Entity { get; init; }
 
     public required string Id { get; init; }

@@ -1,9 +1,11 @@
+using System.ComponentModel.DataAnnotations;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Online;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.FeatureStore.Endpoints;
@@ -18,6 +20,8 @@ internal static class FeatureEndpoints
     {
         app.MapGet("/v1/features/{entity}/{id}", GetFeatures)
             .WithName(nameof(GetFeatures))
+            .WithParameter("entity", "customer, visitor, product, session, device, ip or card.")
+            .WithParameter("names", "The feature names, separated by commas. The default is all.")
             .WithSummary("Current features of one entity; all, or those in names=a,b.")
             .RequireScope(Scopes.Read, Scopes.Fraud, Scopes.Ops);
         app.MapPost("/v1/features/read", ReadFeatures)
@@ -135,9 +139,11 @@ internal static class FeatureEndpoints
 internal sealed record EntityAsked(string Entity, string Id);
 
 /// <summary>Body of a read of many.</summary>
+/// <example>{"entities": [{"entity": "customer", "id": "ann"}], "names": ["customer_orders_30d"]}</example>
 internal sealed record FeaturesAsked
 {
     /// <summary>1 to 500 entities, of one kind or several.</summary>
+    [Required]
     public IReadOnlyList<EntityAsked>? Entities { get; init; }
 
     /// <summary>Features wanted; empty or absent is all.</summary>

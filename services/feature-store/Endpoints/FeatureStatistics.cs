@@ -10,14 +10,19 @@ internal sealed record FeatureStatistics
     /// <summary>Share of entities without an event in the window, 0 to 1; null without entities.</summary>
     public double? DefaultShare { get; init; }
 
+    /// <summary>The mean, in the feature's unit.</summary>
     public double? Mean { get; init; }
 
+    /// <summary>The smallest value.</summary>
     public double? Min { get; init; }
 
+    /// <summary>The median.</summary>
     public double? Median { get; init; }
 
+    /// <summary>The 95th percentile.</summary>
     public double? Percentile95 { get; init; }
 
+    /// <summary>The largest value.</summary>
     public double? Max { get; init; }
 
     public static FeatureStatistics Of(string name, IReadOnlyList<FeatureValue> values)

@@ -5,6 +5,7 @@ namespace Ecom.FeatureStore.Endpoints;
 /// <summary>A label: events of the entity from the row's instant on, within a window.</summary>
 internal sealed record LabelAsked
 {
+    /// <summary>The label's name in the response.</summary>
     public required string Name { get; init; }
 
     /// <summary>Kinds that count, for example "OrderPlaced".</summary>

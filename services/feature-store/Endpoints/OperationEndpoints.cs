@@ -3,6 +3,7 @@ using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Online;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.FeatureStore.Endpoints;
@@ -24,6 +25,8 @@ internal static class OperationEndpoints
             .RequireScope(Scopes.Read, Scopes.Ops);
         app.MapGet("/v1/statistics/{entity}", GetStatistics)
             .WithName(nameof(GetStatistics))
+            .WithParameter("entity", "The kind of entity, such as customer or product.")
+            .WithParameter("sample", "The number of entities to sample, from 1 to 1,000.")
             .WithSummary("Distribution of each feature over recent entities.")
             .RequireScope(Scopes.Read, Scopes.Ops);
         app.MapGenerations("history");
@@ -112,7 +115,12 @@ internal static class OperationEndpoints
 }
 
 /// <summary>Every definition.</summary>
+/// <param name="Version">An identifier that changes whenever a definition changes.</param>
+/// <param name="Definitions">The feature definitions.</param>
 internal sealed record DefinitionsAnswer(string Version, IReadOnlyList<DefinitionAnswer> Definitions);
 
 /// <summary>How fresh the store is.</summary>
+/// <param name="At">The time of this check.</param>
+/// <param name="Generation">The generation of online state that is being served.</param>
+/// <param name="Kinds">The newest event of each kind.</param>
 internal sealed record FreshnessAnswer(DateTimeOffset At, int Generation, IReadOnlyList<KindFreshnessAnswer> Kinds);

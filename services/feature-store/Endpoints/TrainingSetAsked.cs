@@ -1,9 +1,17 @@
+using System.ComponentModel.DataAnnotations;
+
 namespace Ecom.FeatureStore.Endpoints;
 
 /// <summary>Body of a request for a training set.</summary>
+/// <example>
+/// {"entity": "customer", "features": ["customer_orders_30d"], "rows": [{"id": "ann",
+///  "at": "2026-03-01T00:00:00Z"}], "labels": [{"name": "orders", "events": ["OrderPlaced"],
+///  "window": "30.00:00:00"}]}
+/// </example>
 internal sealed record TrainingSetAsked
 {
     /// <summary>customer, product, session, device, ip or card.</summary>
+    [Required]
     public string? Entity { get; init; }
 
     /// <summary>Features wanted; empty or absent is all.</summary>

@@ -6,6 +6,7 @@ namespace Ecom.FeatureStore.Storage;
 /// <summary>A fill of history from ingestion's log.</summary>
 internal sealed record LogFill
 {
+    /// <summary>The sequence number of the fill.</summary>
     public required int Fill { get; init; }
 
     /// <summary>Where the next page begins; null at the beginning of the log.</summary>
@@ -14,6 +15,7 @@ internal sealed record LogFill
     /// <summary>Messages read so far, those known already included.</summary>
     public required long Messages { get; init; }
 
+    /// <summary>Whether the end of the log has been reached.</summary>
     public required bool Done { get; init; }
 
     public required DateTimeOffset StartedAt { get; init; }

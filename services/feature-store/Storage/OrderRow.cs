@@ -37,6 +37,7 @@ internal sealed record OrderRowLine
 {
     public required string ProductId { get; init; }
 
+    /// <summary>The number of units.</summary>
     public required long Quantity { get; init; }
 
     /// <summary>Units times price, minor units of the base currency.</summary>

@@ -23,6 +23,7 @@ internal sealed record VisitRow
     /// <summary>Products put into the cart.</summary>
     public required int Carts { get; init; }
 
+    /// <summary>The number of searches.</summary>
     public required int Searches { get; init; }
 }
 

@@ -57,5 +57,10 @@ internal static class BestPrice
 /// <summary>
 /// The price with the greatest expected margin, minor units of the base currency, compared with today's.
 /// </summary>
+/// <param name="ProductId">The product's id.</param>
+/// <param name="PriceToday">The current list price, in minor units of the base currency.</param>
+/// <param name="BestPrice">The best list price, in minor units of the base currency.</param>
+/// <param name="Today">The outcome of the current plan.</param>
+/// <param name="Changed">The outcome at the best price.</param>
 internal sealed record BestPriceAnswer(
     string ProductId, long PriceToday, long BestPrice, PlanOutcome Today, PlanOutcome Changed);

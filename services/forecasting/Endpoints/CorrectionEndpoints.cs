@@ -83,6 +83,9 @@ internal static class CorrectionEndpoints
 }
 
 /// <summary>A correction as it is sent.</summary>
+/// <example>
+/// {"factor": 1.5, "firstDay": "2030-11-25", "lastDay": "2030-11-30", "reason": "Featured on television."}
+/// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record CorrectionRequest
 {

@@ -85,6 +85,9 @@ internal static class EventEndpoints
 }
 
 /// <summary>An event as it is sent.</summary>
+/// <example>
+/// {"name": "Christmas closure", "kind": "closed", "firstDay": "2030-12-24", "lastDay": "2030-12-26"}
+/// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record EventRequest
 {

@@ -60,10 +60,13 @@ internal sealed record ForecastAnswer
     /// <summary>Back-tests of the methods that lost.</summary>
     public required IReadOnlyList<MethodBacktest> OtherBacktests { get; init; }
 
+    /// <summary>The units kept in reserve against uncertain demand and late deliveries.</summary>
     public required double SafetyStock { get; init; }
 
+    /// <summary>The stock level, in units, at which an order is due.</summary>
     public required double ReorderPoint { get; init; }
 
+    /// <summary>The stock level, in units, that an order restores.</summary>
     public required double OrderUpTo { get; init; }
 
     private string? OfUnknownEffect => DaysOfUnknownEffect == 0 ? null
@@ -115,4 +118,7 @@ internal sealed record ForecastAnswer
 }
 
 /// <summary>An unusually large order, with its units of the product.</summary>
+/// <param name="OrderId">The order's id.</param>
+/// <param name="Day">The day, in the shop's time zone.</param>
+/// <param name="Units">The number of units ordered.</param>
 internal sealed record OrderSetAside(string OrderId, DateOnly Day, int Units);

@@ -1,6 +1,7 @@
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
@@ -15,6 +16,7 @@ internal static class ForecastEndpoints
     {
         app.MapGet("/v1/products/{productId}/forecast", GetForecast)
             .WithName(nameof(GetForecast))
+            .ProducesErrors(404)
             .WithSummary("Expected demand of a product, day by day, with 80 % and 95 % intervals and the back-test.")
             .WithDescription("daysOfUnknownEffect have a promotion or a planned price that the forecast cannot count "
                 + "with; warning says why. ordersSetAside names the ten largest one-off orders that it leaves out. "
@@ -26,6 +28,8 @@ internal static class ForecastEndpoints
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/plot", GetPlot)
             .WithName(nameof(GetPlot))
+            .Produces<string>(contentType: "image/svg+xml")
+            .ProducesErrors(404)
             .WithSummary("Sales of twelve weeks, forecast, intervals and planned promotions as a picture (SVG).")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/forecasts", GetForecasts)
@@ -110,8 +114,18 @@ internal static class ForecastEndpoints
 }
 
 /// <summary>Expected units of one day and the bounds of its intervals.</summary>
+/// <param name="Day">The day, in the shop's time zone.</param>
+/// <param name="Expected">The expected demand in units.</param>
+/// <param name="Low80">The lower bound of the 80% interval, in units.</param>
+/// <param name="High80">The upper bound of the 80% interval, in units.</param>
+/// <param name="Low95">The lower bound of the 95% interval, in units.</param>
+/// <param name="High95">The upper bound of the 95% interval, in units.</param>
 internal sealed record ForecastDay(
     DateOnly Day, double Expected, double Low80, double High80, double Low95, double High95);
 
 /// <summary>Bounds of the intervals of a total.</summary>
+/// <param name="Low80">The lower bound of the 80% interval, in units.</param>
+/// <param name="High80">The upper bound of the 80% interval, in units.</param>
+/// <param name="Low95">The lower bound of the 95% interval, in units.</param>
+/// <param name="High95">The upper bound of the 95% interval, in units.</param>
 internal sealed record TotalIntervals(double Low80, double High80, double Low95, double High95);

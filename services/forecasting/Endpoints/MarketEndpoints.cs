@@ -5,6 +5,7 @@ using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.ServiceDefaults.Tables;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -24,6 +25,8 @@ internal static class MarketEndpoints
         app.MapPost("/v1/market-prices", PostMarketPrices)
             .WithBodyLimit(2 * BodyLimits.MiB)
             .WithName(nameof(PostMarketPrices))
+            .WithCsvBody("productId,competitor,day,price\nmug,Other Shop,2026-03-01,11.99")
+            .AlsoProduces<FileAnswer>()
             .WithSummary($"Takes competitors' prices, up to {MostPrices}; the last of a day counts. "
                 + "Also as CSV: productId, competitor, day, price as people write it (12.99), and optionally currency "
                 + "and source.")
@@ -36,6 +39,8 @@ internal static class MarketEndpoints
             .RequireScope(Scopes.Ops);
         app.MapGet("/v1/products/{productId}/price-forecast", GetPriceForecast)
             .WithName(nameof(GetPriceForecast))
+            .WithParameter("weeks", "The number of weeks to forecast, from 1 to 13.")
+            .ProducesErrors(422)
             .WithSummary("Expected prices of a product in the coming weeks, in the shop and elsewhere, from its "
                 + "past, the season and competitors, with intervals. 422 if prices changed too rarely.")
             .RequireScope(Scopes.Read);
@@ -147,4 +152,5 @@ internal static class MarketEndpoints
 }
 
 /// <summary>Prices that were taken.</summary>
+/// <param name="Taken">The number of prices that were accepted.</param>
 internal sealed record MarketAnswer(int Taken);

@@ -4,6 +4,9 @@ using Ecom.Contracts.Forecasts;
 namespace Ecom.Forecasting.Endpoints;
 
 /// <summary>What somebody else sells a product for, as it is sent.</summary>
+/// <example>
+/// {"productId": "mug", "competitor": "Other Shop", "price": 1199, "observedAt": "2026-03-01T09:00:00Z"}
+/// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record MarketPriceRequest
 {

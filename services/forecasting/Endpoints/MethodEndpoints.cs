@@ -1,8 +1,10 @@
+using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
@@ -16,6 +18,7 @@ internal static class MethodEndpoints
     {
         app.MapGet("/v1/products/{productId}/methods", GetMethods)
             .WithName(nameof(GetMethods))
+            .ProducesErrors(404)
             .WithSummary("Back-test, forecast with intervals and stock levels of a product by every method, the least "
                 + "error (rmse) first. Changes nothing.")
             .WithDescription("automatic is what back-tests choose. A small lead in a back-test is mostly chance. In "
@@ -105,8 +108,10 @@ internal static class MethodEndpoints
             : null;
 }
 
+/// <summary>The forecasting method to use for a product.</summary>
 /// <param name="Method">Name of the method.</param>
-internal sealed record MethodRequest(string? Method = null);
+/// <example>{"method": "arima"}</example>
+internal sealed record MethodRequest([property: Required] string? Method = null);
 
 /// <summary>All methods on one product.</summary>
 /// <param name="ProductId">The product.</param>
@@ -118,6 +123,14 @@ internal sealed record MethodsAnswer(
     string ProductId, DateOnly Origin, string Automatic, FixedMethod? Fixed, IReadOnlyList<MethodForecast> Methods);
 
 /// <summary>What a product's forecast would be by one method.</summary>
+/// <param name="Method">The name of the forecasting method.</param>
+/// <param name="Backtest">The method's accuracy on past sales.</param>
+/// <param name="Next28Days">The expected demand of the next 28 days, in units.</param>
+/// <param name="Next28DaysIntervals">The intervals of that total.</param>
+/// <param name="SafetyStock">The units kept in reserve against uncertain demand and late deliveries.</param>
+/// <param name="ReorderPoint">The stock level, in units, at which an order is due.</param>
+/// <param name="OrderUpTo">The stock level, in units, that an order restores.</param>
+/// <param name="Days">The forecast for each day.</param>
 internal sealed record MethodForecast(
     string Method,
     MethodBacktest Backtest,

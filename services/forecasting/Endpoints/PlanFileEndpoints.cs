@@ -4,6 +4,7 @@ using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -15,19 +16,26 @@ internal static class PlanFileEndpoints
     public static void MapPlanFiles(this IEndpointRouteBuilder app)
     {
         Map("promotions", PutPromotions, nameof(PutPromotions), "Promotions as CSV: discount, firstDay, lastDay, an id "
-            + "or name, and a category or products. A line replaces the promotion of its id.");
+            + "or name, and a category or products. A line replaces the promotion of its id.")
+            .WithCsvBody("id,discount,firstDay,lastDay,products\nblack-friday,20%,2030-11-29,2030-12-02,mug");
         Map("corrections", PutCorrections, nameof(PutCorrections), "Corrections as CSV: productId, factor, firstDay, "
-            + "lastDay, reason. A line replaces the correction of the same product and days.");
+            + "lastDay, reason. A line replaces the correction of the same product and days.")
+            .WithCsvBody("productId,factor,firstDay,lastDay,reason\nmug,1.5,2030-11-25,2030-11-30,On television");
         Map("events", PutEvents, nameof(PutEvents), "Events as CSV: kind, firstDay, an id or name, and optionally "
-            + "lastDay and category. A line replaces the event of its id.");
+            + "lastDay and category. A line replaces the event of its id.")
+            .WithCsvBody("id,kind,firstDay,lastDay\nchristmas,closed,2030-12-24,2030-12-26");
         Map("prices", PutPrices, nameof(PutPrices), "Planned list prices as CSV: productId, firstDay, price, as people "
-            + "write it (12.99). A line replaces the price of the same product and day.");
+            + "write it (12.99). A line replaces the price of the same product and day.")
+            .WithCsvBody("productId,firstDay,price\nmug,2030-01-01,13.99");
         Map("supply", PutSupplies, nameof(PutSupplies), "How products are bought, as CSV: productId, and optionally "
-            + $"{string.Join(", ", SupplyFile.Others)}. Terms without a column stay as they are.");
+            + $"{string.Join(", ", SupplyFile.Others)}. Terms without a column stay as they are.")
+            .WithCsvBody("productId,leadTimeDays,packSize\nmug,7,12");
         Map("suppliers", PutSuppliers, nameof(PutSuppliers), "Suppliers as CSV: supplier, and optionally "
-            + $"{string.Join(", ", SupplierFile.Others)}. Terms without a column stay as they are.");
+            + $"{string.Join(", ", SupplierFile.Others)}. Terms without a column stay as they are.")
+            .WithCsvBody("supplier,name,leadTimeDays\nstoke,Stoke Pottery,7");
 
-        void Map(string what, Delegate handler, string name, string summary) => app.MapPut($"/v1/{what}", handler)
+        RouteHandlerBuilder Map(string what, Delegate handler, string name, string summary) => app
+            .MapPut($"/v1/{what}", handler)
             .WithBodyLimit(BodyLimits.Bulk)
             .WithName(name)
             .WithSummary(summary + " Correct lines are taken, wrong ones listed.")

@@ -4,6 +4,7 @@ using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -18,6 +19,8 @@ internal static class PriceEndpoints
     {
         app.MapGet("/v1/products/{productId}/prices", GetPrices)
             .WithName(nameof(GetPrices))
+            .WithParameter("days", "The number of past days of sales to return, from 1 to 3,650.")
+            .ProducesErrors(404)
             .WithSummary("List prices, what was paid each day, and how demand follows the price.")
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/products/{productId}/prices/{firstDay}", PutPrice)
@@ -31,6 +34,7 @@ internal static class PriceEndpoints
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/products/{productId}/what-if", PostWhatIf)
             .WithName(nameof(PostWhatIf))
+            .ProducesErrors(404, 422)
             .WithSummary("What another price, a promotion, stock or lead time would do, compared with today's plan. "
                 + "Changes nothing.")
             .WithDescription("units is demand. unitsLost is the part of it in the lead time that stock and orders "
@@ -39,6 +43,8 @@ internal static class PriceEndpoints
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/best-price", GetBestPrice)
             .WithName(nameof(GetBestPrice))
+            .WithParameter("step", "The distance between the prices that are tried, in minor units.")
+            .ProducesErrors(422)
             .WithSummary("The list price with the greatest expected margin, at most mostChange (default 0.2) away from "
                 + "today's, with at least leastMargin of the price left and at most mostUnits sold.")
             .WithDescription("Of equally good prices, the one nearest to today's. Stock sets no limit: mostUnits does.")
@@ -236,6 +242,7 @@ internal static class PriceEndpoints
 }
 
 /// <summary>A planned list price as it is sent.</summary>
+/// <example>{"price": 1399}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PriceRequest
 {
@@ -267,6 +274,7 @@ internal sealed record PriceRequest
 }
 
 /// <summary>What may change in a question; all of it is optional.</summary>
+/// <example>{"discount": 0.2}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PriceChangeRequest
 {
@@ -318,42 +326,3 @@ internal sealed record PriceChangeRequest
         }),
     ];
 }
-
-/// <summary>How demand follows price: one percent more price changes demand by so many percent.</summary>
-internal sealed record ElasticityAnswer(double Expected, double Low95, double High95, double OwnShare)
-{
-    private const double Outer = 1.96;
-
-    /// <returns>Null where prices moved too seldom to tell.</returns>
-    public static ElasticityAnswer? Of(ProductForecast? forecast) =>
-        forecast is { Elasticity: { } elasticity, ElasticityDeviation: { } deviation, ElasticityOwnShare: { } own }
-            ? new ElasticityAnswer(elasticity, elasticity - (Outer * deviation), elasticity + (Outer * deviation), own)
-            : null;
-}
-
-/// <summary>Amounts are minor units of the base currency.</summary>
-internal sealed record PricesAnswer(
-    string ProductId,
-    string? Name,
-    long? Price,
-    long? Cost,
-    long? ExpectedPrice,
-    ElasticityAnswer? Elasticity,
-    IReadOnlyList<ListPriceDay> ListPrices,
-    IReadOnlyList<PlannedPrice> Planned,
-    IReadOnlyList<PaidDay> Paid);
-
-/// <summary>List price and cost from a day on.</summary>
-internal sealed record ListPriceDay(DateOnly From, long? Price, long? Cost);
-
-/// <summary>Units sold on a day, and the mean price paid.</summary>
-internal sealed record PaidDay(DateOnly Day, long Units, double Price);
-
-/// <summary>Today's plan and the changed one, over the days of the forecast.</summary>
-internal sealed record WhatIfAnswer(
-    string ProductId,
-    DateOnly FirstDay,
-    DateOnly LastDay,
-    PlanOutcome Today,
-    PlanOutcome Changed,
-    ElasticityAnswer? Elasticity);

@@ -79,6 +79,9 @@ internal static class PromotionEndpoints
 }
 
 /// <summary>A promotion as it is sent.</summary>
+/// <example>
+/// {"name": "Black Friday", "discount": 0.2, "firstDay": "2030-11-29", "lastDay": "2030-12-02", "products": ["mug"]}
+/// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PromotionRequest
 {

@@ -3,6 +3,7 @@ using System.Security.Claims;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -25,14 +26,17 @@ internal static class PurchaseOrderEndpoints
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/purchase-orders/{orderId:guid}/change", ChangePurchaseOrder)
             .WithName(nameof(ChangePurchaseOrder))
+            .ProducesErrors(409)
             .WithSummary("Changes the quantity or the day of an order.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/purchase-orders/{orderId:guid}/received", ReceivePurchaseOrder)
             .WithName(nameof(ReceivePurchaseOrder))
+            .ProducesErrors(409)
             .WithSummary("Reports how many units have arrived in all. Send the new stock first.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/purchase-orders/{orderId:guid}/cancel", CancelPurchaseOrder)
             .WithName(nameof(CancelPurchaseOrder))
+            .ProducesErrors(409)
             .WithSummary("Cancels what has not arrived of an order.")
             .RequireScope(Scopes.Ops);
     }

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
@@ -21,16 +22,19 @@ internal static class ReorderEndpoints
             .RequireScope(Scopes.Read);
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/accept", AcceptReorderProposal)
             .WithName(nameof(AcceptReorderProposal))
+            .ProducesErrors(409)
             .WithSummary("Accepts a proposal, with another quantity or day if the body says so. The order counts "
                 + "as stock until it arrives, or that day is over.")
             .WithDescription("Accept it again to change quantity or expectedAt.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/received", ReceiveReorderProposal)
             .WithName(nameof(ReceiveReorderProposal))
+            .ProducesErrors(409)
             .WithSummary("Reports how many units have arrived in all. Send the new stock first.")
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/reorder-proposals/{proposalId:guid}/dismiss", DismissReorderProposal)
             .WithName(nameof(DismissReorderProposal))
+            .ProducesErrors(409)
             .WithSummary("Dismisses a proposal: no new one for this product for a day.")
             .RequireScope(Scopes.Ops);
     }
@@ -139,6 +143,7 @@ internal static class ReorderEndpoints
 }
 
 /// <summary>What has come of an order.</summary>
+/// <example>{"quantity": 120}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ReceivedUnits
 {

@@ -1,6 +1,7 @@
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
@@ -13,6 +14,8 @@ internal static class StockEndpoints
     public static void MapStock(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/products/{productId}/stock", GetStock)
             .WithName(nameof(GetStock))
+            .WithParameter("days", "The number of days to return, from 1 to 400.")
+            .ProducesErrors(404)
             .WithSummary("Stock now and at the end of each of the last days, today included, with what was sold.")
             .RequireScope(Scopes.Read);
 

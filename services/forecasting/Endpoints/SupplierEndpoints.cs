@@ -2,6 +2,7 @@ using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Storage;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -30,6 +31,7 @@ internal static class SupplierEndpoints
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/suppliers/{supplierId}", DeleteSupplier)
             .WithName(nameof(DeleteSupplier))
+            .ProducesErrors(409)
             .WithSummary("Deletes a supplier without open orders; its products then have none.")
             .RequireScope(Scopes.Ops);
     }
@@ -97,6 +99,7 @@ internal static class SupplierEndpoints
 }
 
 /// <summary>A supplier as it is sent.</summary>
+/// <example>{"name": "Stoke Pottery", "leadTimeDays": 7, "minimumQuantity": 24, "packSize": 12}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record SupplierRequest
 {

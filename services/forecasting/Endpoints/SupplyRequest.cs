@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 namespace Ecom.Forecasting.Endpoints;
 
 /// <summary>How a product is bought, as it is sent.</summary>
+/// <example>{"leadTimeDays": 7, "serviceLevel": 0.95, "packSize": 12, "unitCost": 350}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record SupplyRequest
 {

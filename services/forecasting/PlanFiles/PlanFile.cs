@@ -121,4 +121,7 @@ internal sealed class PlanFile
 internal sealed record FileAnswer(int Lines, int Taken, string Encoding, IReadOnlyList<WrongLine> Wrong);
 
 /// <summary>A line that was not taken: its number in the file, the column, and the reason.</summary>
+/// <param name="Line">The line number in the file.</param>
+/// <param name="Field">The name of the column.</param>
+/// <param name="Reason">Why the line was rejected.</param>
 internal sealed record WrongLine(int Line, string Field, string Reason);

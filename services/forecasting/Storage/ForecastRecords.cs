@@ -115,8 +115,10 @@ internal sealed record Accuracy
     /// <summary>Forecasts whose days are over.</summary>
     public required int Forecasts { get; init; }
 
+    /// <summary>The number of units sold.</summary>
     public required long Sold { get; init; }
 
+    /// <summary>The number of units forecast.</summary>
     public required double Expected { get; init; }
 
     /// <summary>Sum of the absolute errors over what was sold; null if nothing was.</summary>

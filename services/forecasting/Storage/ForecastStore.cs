@@ -323,6 +323,7 @@ internal sealed record LastRun
 /// <summary>One pass over all products.</summary>
 internal sealed record ForecastRun
 {
+    /// <summary>The sequence number of the run.</summary>
     public required long RunId { get; init; }
 
     /// <summary>queued, running or succeeded.</summary>

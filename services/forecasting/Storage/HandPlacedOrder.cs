@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 namespace Ecom.Forecasting.Storage;
 
 /// <summary>An order that was placed without a proposal.</summary>
+/// <example>{"productId": "mug", "quantity": 120, "unitCost": 350}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record HandPlacedOrder
 {

@@ -55,9 +55,11 @@ internal sealed class MarketPriceStore(NpgsqlDataSource database, Shop shop)
 /// <summary>What somebody else sold a product for, minor units.</summary>
 internal sealed record MarketPrice
 {
+    /// <summary>The seller's name.</summary>
     public required string Competitor { get; init; }
 
     public required DateOnly Day { get; init; }
 
+    /// <summary>The price, in minor units of the base currency.</summary>
     public required long Price { get; init; }
 }

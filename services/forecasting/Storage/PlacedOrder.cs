@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 namespace Ecom.Forecasting.Storage;
 
 /// <summary>What was ordered on a proposal.</summary>
+/// <example>{"quantity": 144}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PlacedOrder
 {

@@ -20,6 +20,7 @@ internal sealed record PurchaseOrder
     /// <summary>Some of it should have come and has not.</summary>
     public required bool Late { get; init; }
 
+    /// <summary>The number of units ordered.</summary>
     public required int Quantity { get; init; }
 
     /// <summary>Units of them that have come.</summary>

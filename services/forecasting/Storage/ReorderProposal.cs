@@ -15,6 +15,7 @@ internal sealed record ReorderProposal
     /// <summary>Who sells it to the shop, if known.</summary>
     public string? Supplier { get; init; }
 
+    /// <summary>The number of units to order.</summary>
     public required int Quantity { get; init; }
 
     /// <summary>What a unit costs, or did when ordered, in minor units of the base currency; null if unknown.</summary>
@@ -40,14 +41,19 @@ internal sealed record ReorderProposal
     [JsonPropertyName("lateUnits")]
     public int Late { get; init; }
 
+    /// <summary>The units kept in reserve against uncertain demand and late deliveries.</summary>
     public required double SafetyStock { get; init; }
 
+    /// <summary>The stock level, in units, at which an order is due.</summary>
     public required double ReorderPoint { get; init; }
 
+    /// <summary>The stock level, in units, that an order restores.</summary>
     public required double OrderUpTo { get; init; }
 
+    /// <summary>The number of days from an order to its arrival.</summary>
     public required int LeadTimeDays { get; init; }
 
+    /// <summary>The target probability, from 0 to 1, that the stock lasts until the next delivery.</summary>
     public required double ServiceLevel { get; init; }
 
     /// <summary>The last day that stock and this order are expected to last.</summary>

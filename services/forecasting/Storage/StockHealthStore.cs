@@ -82,11 +82,13 @@ internal sealed record StockHealth
     /// <summary>out_of_stock, low (an order is due), overstock, unsold (nobody buys it), or healthy.</summary>
     public required string State { get; init; }
 
+    /// <summary>The number of units in stock.</summary>
     public required int Stock { get; init; }
 
     /// <summary>Units that were ordered and have not come.</summary>
     public required int UnderWay { get; init; }
 
+    /// <summary>The expected demand in units per day.</summary>
     public required double ExpectedPerDay { get; init; }
 
     /// <summary>How long the stock lasts; null if nothing is expected to sell.</summary>

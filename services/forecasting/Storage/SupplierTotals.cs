@@ -42,8 +42,10 @@ internal sealed record SupplierTotal
     /// <summary>For people.</summary>
     public string? Name { get; init; }
 
+    /// <summary>The number of open proposals.</summary>
     public required int Proposals { get; init; }
 
+    /// <summary>The total number of units proposed.</summary>
     public required long Units { get; init; }
 
     /// <summary>What the goods cost, as far as that is known.</summary>

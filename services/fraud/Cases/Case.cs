@@ -23,6 +23,7 @@ internal sealed record Case
     /// <summary>How many; <c>GET /v1/alerts?case=</c> lists them.</summary>
     public required int Alerts { get; init; }
 
+    /// <summary>The number of payments in its alerts.</summary>
     public required int Payments { get; init; }
 
     /// <summary>Over all payments, in the base currency; null without alerts.</summary>
@@ -45,6 +46,7 @@ internal sealed record Case
     /// <summary>When it must be closed, by its severity; null if it is. A reopened case is due as it was.</summary>
     public required DateTimeOffset? DueAt { get; init; }
 
+    /// <summary>The case that this one was merged into.</summary>
     public required Guid? MergedInto { get; init; }
 
     /// <summary>What was written when it was closed.</summary>

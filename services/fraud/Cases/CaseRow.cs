@@ -135,6 +135,7 @@ internal sealed record CaseRow
 /// <summary>What somebody wrote on a case.</summary>
 internal sealed record CaseNote
 {
+    /// <summary>The position of the note in the order of writing.</summary>
     public required long Position { get; init; }
 
     public required string Author { get; init; }

@@ -3,6 +3,7 @@ using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
     Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Fraud.Alerts.Alert>,
@@ -23,25 +24,37 @@ internal static class AlertEndpoints
         var alerts = app.MapGroup("/v1/alerts").RequireScope(Scopes.Fraud);
         alerts.MapGet("", GetAlerts)
             .WithName(nameof(GetAlerts))
-            .WithSummary("Alerts, oldest first; continue with after=next.");
-        alerts.MapGet("/{alertId:guid}", GetAlert).WithName(nameof(GetAlert)).WithSummary("One alert.");
+            .WithParameter("state", "open, confirmed, dismissed or closed.")
+            .WithParameter("severity", "Low, Medium, High or Critical.")
+            .WithParameter("decision", "Allow, Review or Block.")
+            .WithParameter("reason", "The code of a rule that matched.")
+            .WithSummary("Alerts, oldest first.");
+        alerts.MapGet("/{alertId:guid}", GetAlert).WithName(nameof(GetAlert))
+            .ProducesErrors(404)
+            .WithSummary("One alert.");
         alerts.MapGet("/{alertId:guid}/payments", GetAlertPayments)
             .WithName(nameof(GetAlertPayments))
-            .WithSummary("Payments of an alert by id; continue with after=next.");
+            .ProducesErrors(404)
+            .WithSummary("Payments of an alert by id.");
         alerts.MapGet("/{alertId:guid}/events", GetAlertEvents)
             .WithName(nameof(GetAlertEvents))
-            .WithSummary("What happened to an alert, by whom, oldest first; continue with after=next.");
+            .ProducesErrors(404)
+            .WithSummary("What happened to an alert, by whom, oldest first.");
         alerts.MapPost("/{alertId:guid}/ack", AcknowledgeAlert)
             .WithName(nameof(AcknowledgeAlert))
+            .ProducesErrors(404, 409, 412)
             .WithSummary("Acknowledges an alert.");
         alerts.MapPost("/{alertId:guid}/assign", AssignAlert)
             .WithName(nameof(AssignAlert))
+            .ProducesErrors(404, 409, 412)
             .WithSummary("Assigns the alert to somebody, or to nobody.");
         alerts.MapPost("/{alertId:guid}/resolve", ResolveAlert)
             .WithName(nameof(ResolveAlert))
+            .ProducesErrors(404, 409, 412)
             .WithSummary("Closes an alert with an outcome; a verdict becomes a label of each of its payments.");
         alerts.MapPost("/{alertId:guid}/close", CloseAlert)
             .WithName(nameof(CloseAlert))
+            .ProducesErrors(404, 409, 412)
             .WithSummary("Closes an alert with a verdict: resolve with confirmed_fraud or false_positive.");
     }
 

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Ecom.Contracts;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Lists;
@@ -12,29 +13,41 @@ namespace Ecom.Fraud.Endpoints;
 /// hashes.
 /// </summary>
 /// <remarks>Every text is cleaned as ingestion cleans it; what is blank is absent.</remarks>
+/// <example>
+/// {"paymentId": "pay-1001", "orderId": "order-1001", "customerId": "ann", "amount": 2598, "currency": "GBP",
+///  "cardFingerprint": "fp-8c1d", "email": "ann@example.com", "ip": "203.0.113.7", "deviceId": "device-1",
+///  "goods": [{"productId": "mug", "quantity": 2, "unitPrice": 1299}]}
+/// </example>
 internal sealed record AssessRequest
 {
     // As ingestion's: beyond this an amount is a mistake.
     private const long LargestAmount = 10_000_000_000_000;
 
     /// <summary>The shop's payment id, 1–100 characters; required. The same id gets the same decision.</summary>
+    [Required]
     public string? PaymentId { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The shop's id of the order that is being paid.</summary>
     public string? OrderId { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The customer's id, as sent in the <c>userId</c> of events.</summary>
     public string? CustomerId { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The browser's id, as sent in the <c>anonymousId</c> of events.</summary>
     public string? AnonymousId { get; init => field = CleanText.Clean(value); }
 
     /// <summary>Minor units of <see cref="Currency"/>, above 0; required.</summary>
+    [Required]
     public long? Amount { get; init; }
 
     /// <summary>ISO 4217 code; required.</summary>
+    [Required]
     public string? Currency { get; init => field = CleanText.Clean(value)?.ToUpperInvariant(); }
 
     /// <summary>The amount in the shop's base currency; required if <see cref="Currency"/> is another.</summary>
     public long? BaseAmount { get; init; }
 
+    /// <summary>The card's keyed hash, as 32 hexadecimal digits, in place of its number or fingerprint.</summary>
     public string? CardHash { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The card's number, hashed at once.</summary>
@@ -43,18 +56,25 @@ internal sealed record AssessRequest
     /// <summary>The processor's name for the card, if its number is not known.</summary>
     public string? CardFingerprint { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The card network, such as visa.</summary>
     public string? CardScheme { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
 
+    /// <summary>The ISO 3166 code of the country that issued the card.</summary>
     public string? CardCountry { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The customer's IPv4 or IPv6 address. Only its hash is stored.</summary>
     public string? Ip { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The address's keyed hash, as 32 hexadecimal digits, in place of <see cref="Ip"/>.</summary>
     public string? IpHash { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The network's keyed hash, as 32 hexadecimal digits, in place of <see cref="Ip"/>.</summary>
     public string? IpNetworkHash { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The ISO 3166 code of the country of the IP address.</summary>
     public string? IpCountry { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>A stable id of the customer's device.</summary>
     public string? DeviceId { get; init => field = CleanText.Clean(value); }
 
     public string? SessionId { get; init => field = CleanText.Clean(value); }
@@ -62,23 +82,28 @@ internal sealed record AssessRequest
     /// <summary>At most 500 characters.</summary>
     public string? Email { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The e-mail address's keyed hash, as 32 hexadecimal digits, in place of <see cref="Email"/>.</summary>
     public string? EmailHash { get; init => field = CleanText.Clean(value); }
 
     /// <summary>Such as example.com; send it with <c>emailHash</c>, or models see a payment without e-mail.</summary>
     public string? EmailDomain { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
 
+    /// <summary>The ISO 3166 code of the billing country.</summary>
     public string? BillingCountry { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The ISO 3166 code of the shipping country.</summary>
     public string? ShippingCountry { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The address as one text of at most 500 characters; letters and digits count.</summary>
     public string? BillingAddress { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The billing address's keyed hash, as 32 hexadecimal digits, in place of its text.</summary>
     public string? BillingAddressHash { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The address as one text of at most 500 characters; letters and digits count.</summary>
     public string? ShippingAddress { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The shipping address's keyed hash, as 32 hexadecimal digits, in place of its text.</summary>
     public string? ShippingAddressHash { get; init => field = CleanText.Clean(value); }
 
     /// <summary>Merchant or card terminal.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.ServiceDefaults.Cleaning;
@@ -18,6 +19,7 @@ internal sealed record AssessedProduct
         + "not negative: whole numbers, the price in minor units.";
 
     /// <summary>1–100 characters; required.</summary>
+    [Required]
     public string? ProductId { get; init => field = CleanText.Clean(value); }
 
     /// <summary>Pieces; 1 by default.</summary>

@@ -1,8 +1,10 @@
+using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -14,6 +16,7 @@ internal static class BacktestEndpoints
     public static void MapBacktests(this IEndpointRouteBuilder app) =>
         app.MapPost("/v1/rules/{code}/versions/{version:int}/backtest", BacktestRule)
             .WithName(nameof(BacktestRule))
+            .ProducesErrors(404, 409)
             .WithSummary("Tests a version on past payments, with the labels known then and now.")
             .WithDescription(
                 "Counts the payments held, frauds caught and false positives between from and to, by the labels "
@@ -72,12 +75,15 @@ internal static class BacktestEndpoints
 }
 
 /// <summary>Which time to run a rule over.</summary>
+/// <example>{"from": "2026-02-01T00:00:00Z", "to": "2026-03-01T00:00:00Z"}</example>
 internal sealed record BacktestRequest
 {
     /// <summary>Payments tried from then on; required.</summary>
+    [Required]
     public DateTimeOffset? From { get; init; }
 
     /// <summary>To before then; required.</summary>
+    [Required]
     public DateTimeOffset? To { get; init; }
 
     /// <summary>Labels that had arrived by then are "known then". Default: <see cref="To"/>.</summary>
@@ -87,14 +93,19 @@ internal sealed record BacktestRequest
 /// <summary>What a version of a rule would have done.</summary>
 internal sealed record BacktestResponse
 {
+    /// <summary>The rule's code.</summary>
     public required string Code { get; init; }
 
+    /// <summary>The version of the rule.</summary>
     public required int Version { get; init; }
 
+    /// <summary>The start of the tested period, inclusive.</summary>
     public required DateTimeOffset From { get; init; }
 
+    /// <summary>The end of the tested period, exclusive.</summary>
     public required DateTimeOffset To { get; init; }
 
+    /// <summary>The cut-off time for the labels that count as known then.</summary>
     public required DateTimeOffset KnownAt { get; init; }
 
     /// <summary>False if the time has more payments than one run reads.</summary>

@@ -4,6 +4,7 @@ using Ecom.Fraud.Cases;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
     Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Fraud.Cases.Case>,
@@ -23,32 +24,43 @@ internal static class CaseEndpoints
         var cases = app.MapGroup("/v1/cases").RequireScope(Scopes.Fraud);
         cases.MapGet("", GetCases)
             .WithName(nameof(GetCases))
-            .WithSummary("Cases in the order of opening; continue with after=next.");
+            .WithSummary("Cases in the order of opening.");
         cases.MapPost("", OpenCase)
             .WithName(nameof(OpenCase))
             .WithSummary("Opens a case by hand; alerts of its customer or device join it.")
             .WithDescription("Repeating it with the same caseId is safe.");
-        cases.MapGet("/{caseId:guid}", GetCase).WithName(nameof(GetCase)).WithSummary("One case.");
+        cases.MapGet("/{caseId:guid}", GetCase).WithName(nameof(GetCase))
+            .ProducesErrors(404)
+            .WithSummary("One case.");
         cases.MapGet("/{caseId:guid}/notes", GetCaseNotes)
             .WithName(nameof(GetCaseNotes))
-            .WithSummary("Notes of a case, oldest first; continue with after=next.");
+            .ProducesErrors(404)
+            .WithSummary("Notes of a case, oldest first.");
         cases.MapGet("/{caseId:guid}/events", GetCaseEvents)
             .WithName(nameof(GetCaseEvents))
-            .WithSummary("Who did what with a case, oldest first; continue with after=next.");
-        Map(cases, "notes", CaseAction.Note, "NoteCase", "Adds a note to a case.");
+            .ProducesErrors(404)
+            .WithSummary("Who did what with a case, oldest first.");
+        Map(cases, "notes", CaseAction.Note, "NoteCase", "Adds a note to a case.")
+            .WithExample("""{"note": "The customer confirmed the order by phone."}""");
         Map(cases, "investigate", CaseAction.Investigate, "InvestigateCase", "Marks a case as being investigated.");
         Map(cases, "close", CaseAction.Close, "CloseCase",
-            "Closes a case and its open alerts with an outcome; a verdict becomes a label of each payment.");
+            "Closes a case and its open alerts with an outcome; a verdict becomes a label of each payment.")
+            .WithExample("""{"outcome": "confirmed_fraud", "version": 2}""");
         Map(cases, "reopen", CaseAction.Reopen, "ReopenCase",
-            "Reopens a case, with the alerts that were closed with it, for a reason.");
-        Map(cases, "assign", CaseAction.Assign, "AssignCase", "Assigns a case to somebody, or to nobody.");
+            "Reopens a case, with the alerts that were closed with it, for a reason.")
+            .WithExample("""{"reason": "A chargeback has arrived."}""");
+        Map(cases, "assign", CaseAction.Assign, "AssignCase", "Assigns a case to somebody, or to nobody.")
+            .WithExample("""{"assignee": "analyst-1"}""");
         Map(cases, "lock", CaseAction.Lock, "LockCase",
-            "Locks a case for some minutes (default 30, at most 480): others who change it meanwhile get 423.");
+            "Locks a case for some minutes (default 30, at most 480): others who change it meanwhile get 423.")
+            .WithExample("""{"minutes": 30}""");
         Map(cases, "unlock", CaseAction.Unlock, "UnlockCase", "Unlocks a case.");
         Map(cases, "snooze", CaseAction.Snooze, "SnoozeCase",
-            "Snoozes a case until a time, or until it becomes more severe.");
+            "Snoozes a case until a time, or until it becomes more severe.")
+            .WithExample("""{"until": "2030-03-08T09:00:00Z"}""");
         cases.MapPost("/{caseId:guid}/merge", MergeCases)
             .WithName(nameof(MergeCases))
+            .ProducesErrors(404, 409, 412, 423)
             .WithSummary("Merges other cases into this one, with their alerts and notes.");
         cases.MapPost("/bulk", ChangeCases)
             .WithName(nameof(ChangeCases))
@@ -56,7 +68,8 @@ internal static class CaseEndpoints
             .WithDescription("action is an operation such as close, with is its body, cases are ids with versions.");
     }
 
-    private static void Map(RouteGroupBuilder cases, string path, string action, string name, string summary) =>
+    private static RouteHandlerBuilder Map(
+        RouteGroupBuilder cases, string path, string action, string name, string summary) =>
         cases.MapPost(
             $"/{{caseId:guid}}/{path}",
             (
@@ -64,6 +77,7 @@ internal static class CaseEndpoints
                 CancellationToken cancellation) =>
                 ApplyAsync(caseId, action, body ?? new CaseRequest(), store, clock, http, cancellation))
             .WithName(name)
+            .ProducesErrors(404, 409, 412, 423)
             .WithSummary(summary);
 
     private static async Task<Results<Ok<Page<Case>>, ValidationProblem>> GetCases(

@@ -1,9 +1,11 @@
+using System.ComponentModel.DataAnnotations;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
 
 namespace Ecom.Fraud.Endpoints;
 
 /// <summary>What to do with a case; which fields count depends on the action.</summary>
+/// <example>{"version": 2}</example>
 internal sealed record CaseRequest
 {
     private const int LongestText = 2_000;
@@ -84,9 +86,11 @@ internal sealed record CaseRequest
 }
 
 /// <summary>Cases to be put into one.</summary>
+/// <example>{"cases": ["0195a8c2-7d10-7b3e-9f41-2c6d8e0a5b17"], "version": 2}</example>
 internal sealed record MergeRequest
 {
     /// <summary>1–100 other cases; they end.</summary>
+    [Required]
     public IReadOnlyList<Guid>? Cases { get; init; }
 
     /// <summary>The version that was seen; null: whatever it is.</summary>
@@ -94,12 +98,18 @@ internal sealed record MergeRequest
 }
 
 /// <summary>The same for many cases.</summary>
+/// <example>
+/// {"action": "assign", "cases": [{"caseId": "0195a8c2-7d10-7b3e-9f41-2c6d8e0a5b17", "version": 2}],
+///  "with": {"assignee": "analyst-1"}}
+/// </example>
 internal sealed record BulkRequest
 {
     /// <summary>investigate, close, reopen, assign, snooze or note.</summary>
+    [Required]
     public string? Action { get; init; }
 
     /// <summary>1–100 cases, each with the version that was seen, or null.</summary>
+    [Required]
     public IReadOnlyList<BulkCase?>? Cases { get; init; }
 
     /// <summary>What the action takes.</summary>
@@ -111,6 +121,7 @@ internal sealed record BulkCase
 {
     public Guid CaseId { get; init; }
 
+    /// <summary>The version that you last read. Null skips the check for concurrent changes.</summary>
     public int? Version { get; init; }
 }
 

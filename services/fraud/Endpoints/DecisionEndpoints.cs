@@ -4,6 +4,7 @@ using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.ServiceDefaults.Privacy;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Json;
@@ -20,17 +21,19 @@ internal static class DecisionEndpoints
     {
         app.MapPost("/v1/assess", Assess)
             .WithName(nameof(Assess))
+            .WithParameter("strict", "Whether to reject unknown fields instead of listing them in `ignored`.")
             .WithSummary("Decides on a payment, once: repeated requests get the same decision.")
             .WithBodyLimit(LargestBody)
             .Accepts<AssessRequest>("application/json")
             .RequireScope(Scopes.Assess, Scopes.Fraud);
         app.MapGet("/v1/decisions/{paymentId}", GetDecision)
             .WithName(nameof(GetDecision))
+            .ProducesErrors(404)
             .WithSummary("The decision on a payment, with its features.")
             .RequireScope(Scopes.Fraud);
         app.MapGet("/v1/decisions/verification", GetVerification)
             .WithName(nameof(GetVerification))
-            .WithSummary("Repeats stored decisions and compares the bits; by payment id, continue with after=next.")
+            .WithSummary("Repeats stored decisions and compares the bits; by payment id.")
             .WithDescription("Payments are judged by the rules of their time; same is null if those rules are gone.")
             .RequireScope(Scopes.Fraud, Scopes.Ops);
     }

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ecom.Fraud.Rules;
@@ -5,6 +6,10 @@ using Ecom.Fraud.Rules;
 namespace Ecom.Fraud.Endpoints;
 
 /// <summary>A draft.</summary>
+/// <example>
+/// {"code": "large_foreign_card", "when": "amount >= 100000 and card_country != billing_country", "weight": 0.4,
+///  "action": "Review", "text": "A large payment with a foreign card."}
+/// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record DraftRequest
 {
@@ -15,6 +20,7 @@ internal sealed record DraftRequest
     public JsonElement? Expression { get; init; }
 
     /// <summary>The rule; a new name makes a new rule.</summary>
+    [Required]
     public string? Code { get; init; }
 
     /// <summary>How much suspicion it adds, from 0 to 1.</summary>
@@ -24,6 +30,7 @@ internal sealed record DraftRequest
     public RuleAction Action { get; init; }
 
     /// <summary>One sentence for people.</summary>
+    [Required]
     public string? Text { get; init; }
 
     /// <summary>Why there is this version.</summary>

@@ -5,6 +5,7 @@ using Ecom.Fraud.Payments;
 namespace Ecom.Fraud.Endpoints;
 
 /// <summary>What to explain a condition by: a stored payment, or values.</summary>
+/// <example>{"when": "amount >= 100000", "features": {"amount": 125000}}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ExplainRequest
 {
@@ -17,6 +18,7 @@ internal sealed record ExplainRequest
     /// <summary>A stored rule instead of a condition, with <see cref="Version"/>.</summary>
     public string? Code { get; init; }
 
+    /// <summary>The version of the stored rule.</summary>
     public int? Version { get; init; }
 
     /// <summary>A payment that was decided.</summary>

@@ -1,6 +1,7 @@
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
@@ -11,6 +12,7 @@ internal static class HistoryEndpoints
     public static void MapHistory(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/history/payments", GetPayments)
             .WithName(nameof(GetPayments))
+            .AlsoProduces<PaymentHistoryHead>("application/x-ndjson")
             .WithSummary(
                 "Payments with their vectors and labels, from <= time < to, oldest first, a JSON object per line; the "
                 + "first line names the features.")

@@ -19,7 +19,7 @@ internal static class LabelEndpoints
             .RequireScope(Scopes.Fraud);
         app.MapGet("/v1/labels", GetLabels)
             .WithName(nameof(GetLabels))
-            .WithSummary("Labels in the order of arrival; continue with after=next.")
+            .WithSummary("Labels in the order of arrival.")
             .RequireScope(Scopes.Fraud);
     }
 

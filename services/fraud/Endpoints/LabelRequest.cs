@@ -1,9 +1,11 @@
+using System.ComponentModel.DataAnnotations;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Fraud.Endpoints;
 
 /// <summary>What became known of a payment, from a source that has no dispute to send.</summary>
+/// <example>{"paymentId": "pay-1001", "fraud": true, "reason": "The cardholder reported the card stolen."}</example>
 internal sealed record LabelRequest
 {
     private const int LongestReason = 500;
@@ -12,9 +14,11 @@ internal sealed record LabelRequest
     public Guid? LabelId { get; init; }
 
     /// <summary>1–100 characters; required. It may come later than the label.</summary>
+    [Required]
     public string? PaymentId { get; init => field = CleanText.Clean(value); }
 
     /// <summary>Whether it was fraud; required.</summary>
+    [Required]
     public bool? Fraud { get; init; }
 
     /// <summary>At most 500 characters.</summary>

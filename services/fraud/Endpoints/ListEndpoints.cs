@@ -4,6 +4,7 @@ using Ecom.Fraud.Rules;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.ServiceDefaults.Privacy;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -22,15 +23,19 @@ internal static class ListEndpoints
             .WithSummary("All lists.");
         group.MapPost("", PostList)
             .WithName(nameof(PostList))
+            .ProducesErrors(409)
             .WithSummary("Makes a list.");
         group.MapGet("/{name}/entries", GetListEntries)
             .WithName(nameof(GetListEntries))
-            .WithSummary("Entries, oldest first; continue with after=next.");
+            .ProducesErrors(404)
+            .WithSummary("Entries, oldest first.");
         group.MapPost("/{name}/entries", PostListEntry)
             .WithName(nameof(PostListEntry))
+            .ProducesErrors(404, 409)
             .WithSummary("Puts a value on a list, or updates its reason and expiry.");
         group.MapDelete("/{name}/entries/{position:long}", DeleteListEntry)
             .WithName(nameof(DeleteListEntry))
+            .ProducesErrors(404)
             .WithSummary("Removes an entry from a list.");
         group.MapGet("/{name}/changes", (
             string name, RuleChanges changes, CancellationToken cancellation) =>

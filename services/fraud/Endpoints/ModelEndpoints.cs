@@ -1,8 +1,10 @@
+using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
@@ -21,9 +23,11 @@ internal static class ModelEndpoints
             .WithSummary("Champion and challenger, costs, drift, quality by labels, and changes.");
         group.MapPost("/suspend", SuspendModel)
             .WithName(nameof(SuspendModel))
+            .ProducesErrors(409)
             .WithSummary("Suspends the model: rules decide alone, on every replica within two seconds.");
         group.MapPost("/resume", ResumeModel)
             .WithName(nameof(ResumeModel))
+            .ProducesErrors(409)
             .WithSummary("Puts a suspended model back into service.");
     }
 
@@ -77,11 +81,14 @@ internal static class ModelEndpoints
 }
 
 /// <summary>Which version, and why.</summary>
+/// <example>{"version": 3, "reason": "Too many reviews since the sale began."}</example>
 internal sealed record SuspensionRequest
 {
+    /// <summary>The version of the champion model.</summary>
     public required int Version { get; init; }
 
     /// <summary>Kept in the record; at most 2,000 characters.</summary>
+    [Required]
     public string? Reason { get; init; }
 }
 

@@ -6,19 +6,25 @@ namespace Ecom.Fraud.Endpoints;
 /// <summary>A version in its role.</summary>
 internal sealed record ModelResponse
 {
+    /// <summary>The version of the model.</summary>
     public required int Version { get; init; }
 
+    /// <summary>The name of the training algorithm.</summary>
     public required string Trainer { get; init; }
 
+    /// <summary>The time at which it took this role.</summary>
     public required DateTimeOffset Since { get; init; }
 
     /// <summary>Time of the first and the last payment that it learnt from; null if it cannot be loaded.</summary>
     public required DateTimeOffset? LearntFrom { get; init; }
 
+    /// <summary>The time of the last payment in its training data.</summary>
     public required DateTimeOffset? LearntTo { get; init; }
 
+    /// <summary>The number of payments in its training data.</summary>
     public required long? Payments { get; init; }
 
+    /// <summary>The number of frauds in its training data.</summary>
     public required long? Frauds { get; init; }
 
     public required DateTimeOffset? SuspendedAt { get; init; }

@@ -1,8 +1,10 @@
+using System.ComponentModel.DataAnnotations;
 using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Fraud.Endpoints;
 
 /// <summary>A case to be opened by hand.</summary>
+/// <example>{"customerId": "ann", "note": "The customer reported orders that they did not place."}</example>
 internal sealed record OpenCaseRequest
 {
     private const int LongestId = 100;
@@ -21,6 +23,7 @@ internal sealed record OpenCaseRequest
     public string? Assignee { get; init; }
 
     /// <summary>Why, 1–2,000 characters; required.</summary>
+    [Required]
     public string? Note { get; init; }
 
     /// <summary>What is wrong, by field; empty if nothing.</summary>

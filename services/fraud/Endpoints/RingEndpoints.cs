@@ -2,6 +2,7 @@ using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
@@ -17,9 +18,10 @@ internal static class RingEndpoints
         var rings = app.MapGroup("/v1/rings").RequireScope(Scopes.Fraud);
         rings.MapGet("", GetRings)
             .WithName(nameof(GetRings))
-            .WithSummary("Rings with at least so many customers, by last growth; continue with after=next.");
+            .WithSummary("Rings with at least so many customers, by last growth.");
         rings.MapGet("/{ringId:guid}", GetRing)
             .WithName(nameof(GetRing))
+            .ProducesErrors(404)
             .WithSummary("A ring, or the one it was merged into: customers, their connections, growth, alerts.");
     }
 

@@ -8,6 +8,7 @@ using Ecom.Rules.Syntax;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
@@ -36,28 +37,35 @@ internal static class RuleEndpoints
         group.MapPost("/explain", ExplainRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(ExplainRule))
+            .ProducesErrors(404)
             .WithSummary("Which conditions hold for a decided payment, or for given values.")
             .WithDescription("Name a paymentId, or give features and texts.");
         group.MapGet("/{code}/versions", GetRuleVersions)
             .WithName(nameof(GetRuleVersions))
+            .ProducesErrors(404)
             .WithSummary("Versions of a rule, newest first.");
         group.MapGet("/{code}/versions/{version:int}", GetRuleVersion)
             .WithName(nameof(GetRuleVersion))
+            .ProducesErrors(404)
             .WithSummary("One version, and what it did in shadow.");
         group.MapGet("/{code}/changes", GetRuleChanges)
             .WithName(nameof(GetRuleChanges))
             .WithSummary("Who changed a rule and when, newest first.");
         group.MapPost("/{code}/versions/{version:int}/shadow", ShadowRule)
             .WithName(nameof(ShadowRule))
+            .ProducesErrors(404, 409)
             .WithSummary("Runs a version in shadow: it only counts what it would have done.");
         group.MapPost("/{code}/versions/{version:int}/activate", ActivateRule)
             .WithName(nameof(ActivateRule))
+            .ProducesErrors(404, 409)
             .WithSummary("Activates a version on every replica within two seconds. Not by its author.");
         group.MapPost("/{code}/versions/{version:int}/retire", RetireRule)
             .WithName(nameof(RetireRule))
+            .ProducesErrors(404, 409)
             .WithSummary("Retires a version.");
         group.MapPost("/{code}/rollback", RollBackRule)
             .WithName(nameof(RollBackRule))
+            .ProducesErrors(404, 409)
             .WithSummary("Restores the version that was active before.");
     }
 

@@ -10,6 +10,7 @@ using Ecom.Rules.Syntax;
 namespace Ecom.Fraud.Endpoints;
 
 /// <summary>A condition, in one of its two forms.</summary>
+/// <example>{"when": "amount >= 100000 and card_country != billing_country"}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ConditionRequest
 {
@@ -57,8 +58,10 @@ internal sealed record ValidationResponse
     /// <summary>What judging by it costs; null if it is not valid.</summary>
     public required RuleCost? Cost { get; init; }
 
+    /// <summary>The features that the condition uses.</summary>
     public required IReadOnlyList<string> Features { get; init; }
 
+    /// <summary>The lists that the condition uses.</summary>
     public required IReadOnlyList<string> Lists { get; init; }
 
     public static ValidationResponse Of(CompiledCondition condition) => new()
@@ -76,10 +79,13 @@ internal sealed record ValidationResponse
 /// <summary>The rules in force.</summary>
 internal sealed record RulesResponse
 {
+    /// <summary>An identifier of the set of active rules.</summary>
     public required string Version { get; init; }
 
+    /// <summary>The score, from 0 to 1, from which a payment is held for review.</summary>
     public required double ReviewAt { get; init; }
 
+    /// <summary>The rule weight, from 0 to 1, from which a payment is blocked.</summary>
     public required double BlockAt { get; init; }
 
     /// <summary>Those that allow first, then the strongest.</summary>

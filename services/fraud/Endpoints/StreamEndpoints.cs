@@ -20,6 +20,7 @@ internal static class StreamEndpoints
     public static void MapStream(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/alerts/stream", StreamAlerts)
             .WithName(nameof(StreamAlerts))
+            .Produces<string>(contentType: "text/event-stream")
             .WithSummary("Events as they happen (text/event-stream); resumes after Last-Event-ID, or after=.")
             .WithDescription(
                 "kinds chooses among alert.raised, alert.updated, alert.escalated, case.opened, case.updated, "

@@ -144,5 +144,6 @@ internal sealed record BacktestSample
     /// <summary>What would have been decided; null if the rules of that time were not kept.</summary>
     public required FraudDecision? WouldBe { get; init; }
 
+    /// <summary>Whether it is known to be fraud today. Null if it has no label.</summary>
     public required bool? FraudNow { get; init; }
 }

@@ -5,10 +5,13 @@ namespace Ecom.Fraud.Rules;
 /// <summary>Payments whose decision would have been another.</summary>
 internal sealed record DecisionChange
 {
+    /// <summary>The decision that was made.</summary>
     public required FraudDecision From { get; init; }
 
+    /// <summary>The decision with this rule.</summary>
     public required FraudDecision To { get; init; }
 
+    /// <summary>The number of payments.</summary>
     public long Payments { get; init; }
 
     /// <summary>Of those, known fraud by now.</summary>

@@ -3,19 +3,24 @@ namespace Ecom.Fraud.Rules;
 /// <summary>A version of a rule as it is stored.</summary>
 internal sealed record StoredRule
 {
+    /// <summary>The rule's unique name.</summary>
     public required string Code { get; init; }
 
+    /// <summary>The version of the rule, from 1.</summary>
     public required int Version { get; init; }
 
     /// <summary>draft, shadow, active or retired.</summary>
     public required string State { get; init; }
 
+    /// <summary>The condition, in the rule language.</summary>
     public required string When { get; init; }
 
+    /// <summary>The risk that the rule adds when it matches, from 0 to 1.</summary>
     public required double Weight { get; init; }
 
     public required RuleAction Action { get; init; }
 
+    /// <summary>The reason that is shown when the rule matches.</summary>
     public required string Text { get; init; }
 
     /// <summary>Why there is this version.</summary>
@@ -57,6 +62,7 @@ internal readonly record struct ChangeResult<T>(T? Changed, string? Refusal = nu
 /// <summary>A change of a rule or list.</summary>
 internal sealed record RuleChange
 {
+    /// <summary>The position in the log of changes.</summary>
     public required long Position { get; init; }
 
     /// <summary>The version that it is about; null for lists.</summary>

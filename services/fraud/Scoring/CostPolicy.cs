@@ -15,16 +15,22 @@ namespace Ecom.Fraud.Scoring;
 /// </remarks>
 internal sealed record CostPolicy
 {
+    /// <summary>The share of the amount that is lost when a fraud is allowed: 1 is all of it.</summary>
     public required double LossShare { get; init; }
 
+    /// <summary>The fee for a chargeback, in minor units of the base currency.</summary>
     public required long DisputeFee { get; init; }
 
+    /// <summary>The share of the amount that is lost when a genuine payment is blocked.</summary>
     public required double InsultShare { get; init; }
 
+    /// <summary>The fixed cost of blocking a genuine payment, in minor units of the base currency.</summary>
     public required long InsultCost { get; init; }
 
+    /// <summary>The cost of a manual review, in minor units of the base currency.</summary>
     public required long ReviewCost { get; init; }
 
+    /// <summary>The share of frauds, from 0 to 1, that a manual review detects.</summary>
     public required double ReviewCatches { get; init; }
 
     /// <summary>

@@ -5,6 +5,7 @@ namespace Ecom.Fraud.Scoring;
 /// <summary>What a version of the model says of a payment; stored with its decision.</summary>
 internal sealed record ModelOpinion
 {
+    /// <summary>The version of the model.</summary>
     public required int Version { get; init; }
 
     /// <summary>Calibrated probability that the payment is fraud, 0 to 1.</summary>

@@ -119,8 +119,10 @@ internal sealed record VerifiedDecision
 
     public required FraudDecision Decision { get; init; }
 
+    /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
+    /// <summary>Whether it is imported history.</summary>
     public required bool Backfill { get; init; }
 
     /// <summary>Decided while counters were not whole.</summary>

@@ -280,6 +280,7 @@ internal sealed record ModelRole
 /// <summary>What was done to a version.</summary>
 internal sealed record ModelChange
 {
+    /// <summary>The version of the model.</summary>
     public required int Version { get; init; }
 
     /// <summary>promoted, challenging, suspended or resumed.</summary>

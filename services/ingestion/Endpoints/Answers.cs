@@ -8,6 +8,12 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Ecom.Ingestion.Endpoints;
 
 /// <summary>The answer to a batch: what became of each event, in the order of the request.</summary>
+/// <param name="TraceId">The id of the trace, as 32 hexadecimal digits.</param>
+/// <param name="Accepted">The number of new events.</param>
+/// <param name="Duplicates">The number of events that had been received before.</param>
+/// <param name="Rejected">The number of invalid events.</param>
+/// <param name="Lines">The same counts for the lines of orders and refunds.</param>
+/// <param name="Results">The result of each event.</param>
 internal sealed record BatchAnswer(
     string? TraceId, int Accepted, int Duplicates, int Rejected, LineCounts Lines, IReadOnlyList<EventAnswer> Results)
 {
@@ -33,6 +39,9 @@ internal sealed record BatchAnswer(
 }
 
 /// <summary>Lines of orders and refunds: the three sum to the lines that were sent.</summary>
+/// <param name="Accepted">The number of accepted lines.</param>
+/// <param name="Duplicates">The number of lines that had been received before.</param>
+/// <param name="Rejected">The number of invalid lines.</param>
 internal sealed record LineCounts(int Accepted, int Duplicates, int Rejected);
 
 /// <summary>What became of one event.</summary>
@@ -79,6 +88,8 @@ internal sealed record EventAnswer(
 internal sealed record IgnoredField(string Path, string Reason, string? Detail);
 
 /// <summary>A line that was refused.</summary>
+/// <param name="Path">The position of the line in the event.</param>
+/// <param name="Reason">The code of the rejection reason.</param>
 internal sealed record LineAnswer(string Path, string Reason);
 
 /// <summary>The answer to one event.</summary>

@@ -1,7 +1,7 @@
-using System.Text.Json;
 using Ecom.Ingestion.Envelopes;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
@@ -13,7 +13,20 @@ internal static class EventEndpoints
     private static readonly EventDoor _forLibraries = new(IsOfLibraries: true);
 
     // Libraries shorten each path to its first letter.
-    private static readonly string[] _types = ["track", "identify", "page", "screen", "group", "alias"];
+    private static readonly (string Type, string Example)[] _types =
+    [
+        ("track", """
+            {"event": "Order Completed", "messageId": "order-1001", "userId": "ann",
+             "properties": {"order_id": "order-1001", "currency": "GBP", "total": 25.98,
+                            "products": [{"product_id": "mug", "price": 12.99, "quantity": 2}]}}
+            """),
+        ("identify", """{"userId": "ann", "anonymousId": "browser-1", "traits": {"country": "GB"}}"""),
+        ("page", """{"anonymousId": "browser-1", "properties": {"path": "/mugs"}}"""),
+        ("screen", """{"anonymousId": "phone-1", "properties": {"path": "/mugs"}}"""),
+        ("group", """{"userId": "ann", "groupId": "company-1"}"""),
+        ("alias", """{"userId": "ann", "previousId": "browser-1"}"""),
+    ];
+
     private static readonly string[] _libraryBatches = ["/v1/import", "/v1/b", "/beacon/v1/batch"];
 
     public static void MapEvents(this IEndpointRouteBuilder app)
@@ -29,18 +42,23 @@ internal static class EventEndpoints
         var events = group.MapGroup("").RequireScope(Scopes.Ingest, Scopes.Collect).AllowPages()
             .AddEndpointFilter(EventDoor.AnswerAsync);
         events.MapPost("/v1/batch", SendBatch).Takes<SentBatch>(_forAll).WithName(nameof(SendBatch))
+            .Produces<BatchAnswer>()
+            .ProducesErrors(422)
+            .WithDescription("Segment and RudderStack libraries get status 200, and other senders get 202.")
             .WithSummary("Up to 500 events of any type; each gets its own verdict.");
         foreach (var path in _libraryBatches)
         {
             events.MapPost(path, SendBatch).Takes<SentBatch>(_forLibraries).ExcludeFromDescription();
         }
 
-        foreach (var type in _types)
+        foreach (var (type, example) in _types)
         {
             // Screens, groups and aliases are sent by libraries alone.
             events.MapPost($"/v1/{type}", Sender(type))
                 .Takes<SentEvent>(type is "track" or "identify" or "page" ? _forAll : _forLibraries)
                 .WithName($"Send{char.ToUpperInvariant(type[0])}{type[1..]}")
+                .WithExample(example)
+                .Produces<TrackAnswer>()
                 .ProducesProblem(StatusCodes.Status422UnprocessableEntity)
                 .WithSummary($"One {type} event.");
             events.MapPost($"/v1/{type[0]}", Sender(type)).Takes<SentEvent>(_forLibraries).ExcludeFromDescription();
@@ -49,10 +67,11 @@ internal static class EventEndpoints
         events.MapFormats();
         var products = group.MapGroup("/v1/products").RequireScope(Scopes.Ingest);
         products.MapPut("/{productId}", PutProduct).WithName(nameof(PutProduct))
-            .Accepts<JsonElement>("application/json").ProducesProblem(StatusCodes.Status422UnprocessableEntity)
+            .Accepts<ProductRequest>("application/json").ProducesProblem(StatusCodes.Status422UnprocessableEntity)
             .WithSummary("Adds or changes a product. Unchanged content is a duplicate.");
         products.MapPut("/bulk", PutProducts).WithName(nameof(PutProducts))
-            .Accepts<JsonElement>("application/json").WithSummary("Up to 500 products; each gets its own verdict.");
+            .Accepts<ProductBatchRequest>("application/json")
+            .WithSummary("Up to 500 products; each gets its own verdict.");
     }
 
     // A page that sends text needs no preflight, and a beacon can send nothing else.

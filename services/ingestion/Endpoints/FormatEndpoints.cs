@@ -1,6 +1,6 @@
-using System.Text.Json;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Formats;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -15,12 +15,19 @@ internal static class FormatEndpoints
     public static void MapFormats(this IEndpointRouteBuilder events)
     {
         events.MapPost("/v1/events", SendCloudEvents).WithName(nameof(SendCloudEvents)).WithMetadata(_forAll)
-            .Accepts<JsonElement>(CloudEvents.One, CloudEvents.Many, "application/json")
+            .Accepts<CloudEventRequest>(CloudEvents.One, CloudEvents.Many, "application/json")
+            .WithBody<CloudEventRequest[]>(CloudEvents.Many)
+            .WithBody<SentEvent>(
+                "application/json",
+                """{"event": "Product Viewed", "userId": "ann", "properties": {"product_id": "mug"}}""")
+            .AlsoProduces<BatchAnswer>()
             .Produces<TrackAnswer>(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status422UnprocessableEntity)
             .WithSummary("CloudEvents 1.0: one with its attributes in the body or in headers, or a batch.");
         events.MapPost("/mp/collect", SendGoogleEvents).WithName(nameof(SendGoogleEvents)).WithMetadata(_forGoogle)
-            .Accepts<JsonElement>("application/json", "text/plain")
+            .Accepts<GoogleEventsRequest>("application/json", "text/plain")
+            .Produces<BatchAnswer>()
+            .ProducesErrors(422)
             .WithSummary("Events of Google Analytics 4, in its Measurement Protocol; api_secret is the key.")
             .WithDescription(
                 "ip_override and user_agent, of the request or in an event's params, are context.ip and "

@@ -26,7 +26,9 @@ internal static class LogEndpoints
     private static readonly string[] _kinds = [.. _types.Keys, .. _interactions];
 
     public static void MapLog(this IEndpointRouteBuilder app) =>
-        app.MapGet("/v1/log", GetLog).WithName(nameof(GetLog)).RequireScope(Scopes.Read).WithTags("Log")
+        app.MapGet("/v1/log", GetLog).WithName(nameof(GetLog))
+            .Produces<LogPageResponse>()
+            .RequireScope(Scopes.Read).WithTags("Log")
             .WithSummary("Bus messages as they were sent: same ids, same content, same grouping; page by cursor.")
             .WithDescription(
                 "limit counts events (101 to 10,000). A page holds whole messages. next is the cursor for the next "

@@ -82,10 +82,12 @@ internal static class OperationsEndpoints
 /// <summary>Counts since the beginning.</summary>
 internal sealed record Summary
 {
+    /// <summary>The number of accepted events.</summary>
     public required long Accepted { get; init; }
 
     public required IReadOnlyDictionary<string, long> AcceptedByKind { get; init; }
 
+    /// <summary>The number of events that had been received before.</summary>
     public required long Duplicates { get; init; }
 
     public required IReadOnlyDictionary<string, long> DuplicatesByKind { get; init; }
@@ -93,6 +95,7 @@ internal sealed record Summary
     /// <summary>Accepted events of the shop's own, by name.</summary>
     public required IReadOnlyDictionary<string, long> CustomEvents { get; init; }
 
+    /// <summary>The number of invalid events.</summary>
     public required long Rejected { get; init; }
 
     public required IReadOnlyDictionary<string, long> RejectedByReason { get; init; }
@@ -105,10 +108,13 @@ internal sealed record Summary
 /// <summary>Lines of orders and refunds; the three sum to the lines that were sent.</summary>
 internal sealed record LineSummary
 {
+    /// <summary>The number of accepted lines.</summary>
     public required long Accepted { get; init; }
 
+    /// <summary>The number of lines that had been received before.</summary>
     public required long Duplicates { get; init; }
 
+    /// <summary>The number of invalid lines.</summary>
     public required long Rejected { get; init; }
 
     public required IReadOnlyDictionary<string, long> RejectedByReason { get; init; }
@@ -117,7 +123,9 @@ internal sealed record LineSummary
 /// <summary>Messages that wait to be published.</summary>
 internal sealed record OutboxSummary
 {
+    /// <summary>The number of waiting messages.</summary>
     public required long Rows { get; init; }
 
+    /// <summary>The age of the oldest waiting message, in seconds.</summary>
     public required double OldestSeconds { get; init; }
 }

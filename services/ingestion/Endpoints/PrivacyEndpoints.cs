@@ -3,6 +3,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Storage;
 using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
@@ -14,6 +15,7 @@ internal static class PrivacyEndpoints
     {
         var group = app.MapGroup("/v1/customers/{customerId}").RequireScope(Scopes.Admin).WithTags("Privacy");
         group.MapGet("/export", ExportCustomer).WithName(nameof(ExportCustomer))
+            .ProducesErrors(404)
             .WithSummary("Everything that ingestion holds about a customer.");
         group.MapPost("/erase", EraseCustomer).WithName(nameof(EraseCustomer))
             .WithSummary("Erases a customer in every service; later events of this customer are rejected.");

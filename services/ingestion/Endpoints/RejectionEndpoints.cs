@@ -5,6 +5,7 @@ using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
@@ -22,8 +23,10 @@ internal static class RejectionEndpoints
         group.MapGet("/summary", SummariseRejected).WithName(nameof(SummariseRejected))
             .WithSummary("Rejected events and lines by reason.");
         group.MapPost("/{id:guid}/replay", ReplayRejected).WithName(nameof(ReplayRejected))
+            .ProducesErrors(404, 408, 409, 422)
             .WithOwnBodyLimit()
             .Accepts<JsonElement>(isOptional: true, "application/json")
+            .WithExample("""{"event": "Product Viewed", "userId": "ann", "properties": {"product_id": "mug"}}""")
             .WithSummary("Reads a rejected event again, as it was or as corrected in the body.");
     }
 
@@ -107,6 +110,19 @@ internal static class RejectionEndpoints
 internal sealed record RejectedPage(IReadOnlyList<RejectedItem> Items, string? Next);
 
 /// <summary>A refused event or line.</summary>
+/// <param name="Id">The id for replaying it.</param>
+/// <param name="Line">Whether only one line of an order or refund was rejected.</param>
+/// <param name="EventId">The id that Ecom gave the event.</param>
+/// <param name="ReceivedAt">The time of receipt.</param>
+/// <param name="Client">The client name of the API key that sent it.</param>
+/// <param name="MessageId">The sender's id of the event.</param>
+/// <param name="Kind">The kind of event.</param>
+/// <param name="Reason">The code of the rejection reason.</param>
+/// <param name="Path">The field that caused the rejection.</param>
+/// <param name="Detail">An explanation of the rejection.</param>
+/// <param name="Payload">The event as it was sent, with personal values sealed. Null if it was not stored.</param>
+/// <param name="ReplayedAt">The time at which it was replayed.</param>
+/// <param name="ReplayedEventId">The id of the event that the replay created.</param>
 internal sealed record RejectedItem(
     Guid Id,
     bool Line,
@@ -118,7 +134,7 @@ internal sealed record RejectedItem(
     string Reason,
     string Path,
     string? Detail,
-    JsonElement? Payload,
+    [property: AnyJson] JsonElement? Payload,
     DateTimeOffset? ReplayedAt,
     Guid? ReplayedEventId)
 {

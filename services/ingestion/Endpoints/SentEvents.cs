@@ -1,11 +1,17 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 
 namespace Ecom.Ingestion.Endpoints;
 
 /// <summary>What a batch looks like, for the OpenAPI document. Further fields are allowed.</summary>
+/// <example>
+/// {"batch": [ {"type": "track", "event": "Product Viewed", "anonymousId": "browser-1",
+///  "properties": {"product_id": "mug"}}, {"type": "identify", "userId": "ann", "anonymousId": "browser-1"}]}
+/// </example>
 internal sealed record SentBatch
 {
     /// <summary>Up to 500 events; a request without them is refused.</summary>
+    [Required]
     public IReadOnlyList<SentEvent>? Batch { get; init; }
 
     /// <summary>When it is sent, by the clock that the events' times are of.</summary>
@@ -36,10 +42,17 @@ internal sealed record SentEvent
     /// <summary>The browser or device. One of the two ids must be there.</summary>
     public string? AnonymousId { get; init; }
 
+    /// <summary>For alias, the anonymous id whose history becomes the customer's.</summary>
+    public string? PreviousId { get; init; }
+
+    /// <summary>For group, the id of the company or account.</summary>
+    public string? GroupId { get; init; }
+
     /// <summary>When it happened; without it, on receipt.</summary>
     public DateTimeOffset? Timestamp { get; init; }
 
     /// <summary>What happened: product_id, price, order_id, products …</summary>
+    /// <remarks>Prices and totals are in major units, such as 12.99.</remarks>
     public IReadOnlyDictionary<string, JsonElement>? Properties { get; init; }
 
     /// <summary>Who it is, for identify.</summary>

@@ -64,6 +64,7 @@ internal sealed record SegmentIntegrations
 internal sealed record SegmentTarget(string ApiKey, string ApiHost, string Protocol);
 
 /// <summary>The share of calls that a library counts and reports.</summary>
+/// <param name="SampleRate">The share of calls, from 0 to 1.</param>
 internal sealed record SegmentMetrics(double SampleRate);
 
 /// <summary>Settings as RudderStack's libraries read them.</summary>

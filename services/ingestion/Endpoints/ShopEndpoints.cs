@@ -7,6 +7,7 @@ using Ecom.Ingestion.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
@@ -25,7 +26,9 @@ internal static class ShopEndpoints
         app.MapGet("/v1/shop", GetShop).WithName(nameof(GetShop)).WithTags("Shop")
             .RequireScope(Scopes.Ingest, Scopes.Read, Scopes.Ops)
             .WithSummary("Name, country, time zone, base currency, languages and rates of the shop.");
-        app.MapPut("/v1/shop", PutShop).WithName(nameof(PutShop)).WithTags("Shop")
+        app.MapPut("/v1/shop", PutShop).WithName(nameof(PutShop))
+            .ProducesErrors(409)
+            .WithTags("Shop")
             .WithBodyLimit(8 * BodyLimits.MiB)
             .RequireScope(Scopes.Admin)
             .WithSummary("Sets all of these. The base currency cannot change once there are amounts in it.");
@@ -106,6 +109,10 @@ internal static class ShopEndpoints
 }
 
 /// <summary>The shop as people state it.</summary>
+/// <example>
+/// {"name": "Tea Shop", "country": "GB", "timeZone": "Europe/London", "baseCurrency": "GBP", "languages": ["en"],
+///  "rates": [{"currency": "EUR", "rate": 0.85}]}
+/// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ShopDescription
 {

@@ -12,6 +12,7 @@ internal sealed record ExportedCustomer
 
     public required string? City { get; init; }
 
+    /// <summary>The four-digit year of birth.</summary>
     public required int? BirthYear { get; init; }
 
     public required string? Gender { get; init; }

@@ -61,6 +61,7 @@ internal sealed record RecentEvent
 
     public required string? Subject { get; init; }
 
+    /// <summary>The client name of the API key that sent it.</summary>
     public required string Client { get; init; }
 
     public required string? CustomerId { get; init; }
@@ -71,7 +72,9 @@ internal sealed record RecentEvent
 
     public required DateTimeOffset ReceivedAt { get; init; }
 
+    /// <summary>Whether it is imported history.</summary>
     public required bool Backfill { get; init; }
 
+    /// <summary>The W3C trace context of the request.</summary>
     public required string? TraceParent { get; init; }
 }

@@ -139,13 +139,18 @@ internal sealed record StoredRejection
 /// <summary>Rejections of one reason.</summary>
 internal sealed record RejectionCount
 {
+    /// <summary>The code of the rejection reason.</summary>
     public required string Reason { get; init; }
 
+    /// <summary>The number of rejected events.</summary>
     public required long Events { get; init; }
 
+    /// <summary>The number of rejected lines.</summary>
     public required long Lines { get; init; }
 
+    /// <summary>The number of rejections that have been replayed.</summary>
     public required long Replayed { get; init; }
 
+    /// <summary>The time of the newest rejection.</summary>
     public required DateTimeOffset LastReceivedAt { get; init; }
 }

@@ -7,6 +7,7 @@ namespace Ecom.Profiling.Endpoints;
 /// <summary>Whom a condition takes today.</summary>
 internal sealed record AudiencePreviewAnswer
 {
+    /// <summary>The number of consenting customers who match the condition.</summary>
     public required long Size { get; init; }
 
     /// <summary>Customers who consented to the purpose: nobody else is ever in.</summary>
@@ -51,10 +52,12 @@ internal sealed record AudienceMember
 
     public string? Gender { get; init; }
 
+    /// <summary>The four-digit year of birth.</summary>
     public int? BirthYear { get; init; }
 
     public string? Segment { get; init; }
 
+    /// <summary>The number of orders that were not cancelled.</summary>
     public required int Orders { get; init; }
 
     /// <summary>Minor units of the base currency, after refunds.</summary>

@@ -8,6 +8,7 @@ using Ecom.Rules.Checking;
 using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -28,17 +29,23 @@ internal static class AudienceEndpoints
         group.MapPost("/preview", PreviewAudience).WithName(nameof(PreviewAudience))
             .WithSummary("How many customers a condition matches, with a sample.").RequireScope(Scopes.Read);
         group.MapPost("", PostAudience).WithName(nameof(PostAudience))
+            .ProducesErrors(409)
             .WithSummary("Saves an audience and keeps it current.").RequireScope(Scopes.Ops);
         group.MapGet("", GetAudiences).WithName(nameof(GetAudiences))
             .WithSummary("Audiences with their sizes; retired ones with retired=true.").RequireScope(Scopes.Read);
         group.MapGet("/{id:guid}", GetAudience).WithName(nameof(GetAudience))
+            .ProducesErrors(404)
             .WithSummary("One audience.").RequireScope(Scopes.Read);
         group.MapGet("/{id:guid}/members", GetAudienceMembers).WithName(nameof(GetAudienceMembers))
+            .ProducesErrors(404)
             .WithSummary("Members, by id.").RequireScope(Scopes.Read);
         group.MapGet("/{id:guid}/export", ExportAudience).WithName(nameof(ExportAudience))
+            .Produces<AudienceMember>(contentType: "application/x-ndjson")
+            .ProducesErrors(404)
             .WithSummary("All members, as csv or ndjson; with nextProduct=true each with a product to offer.")
             .RequireScope(Scopes.Read);
         group.MapPost("/{id:guid}/retire", RetireAudience).WithName(nameof(RetireAudience))
+            .ProducesErrors(404)
             .WithSummary("Ends an audience.").RequireScope(Scopes.Ops);
     }
 

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Ecom.Profiling.Audiences;
 using Ecom.Rules.Evaluation;
 using Ecom.ServiceDefaults.Cleaning;
@@ -5,15 +6,21 @@ using Ecom.ServiceDefaults.Cleaning;
 namespace Ecom.Profiling.Endpoints;
 
 /// <summary>A condition for a purpose, to try or to save.</summary>
+/// <example>
+/// {"name": "Lapsed customers", "purpose": "marketing", "condition": "orders >= 2 and days_inactive >= 60",
+///  "controlShare": 0.1}
+/// </example>
 internal sealed record AudienceRequest
 {
     /// <summary>1–100 characters, unique among audiences that are followed; not needed to try one.</summary>
     public string? Name { get; init; }
 
     /// <summary>What its members are written to for; only those who consented are in.</summary>
+    [Required]
     public string? Purpose { get; init; }
 
     /// <summary>A condition in the rule language, over the fields of <c>GET /v1/audiences/fields</c>.</summary>
+    [Required]
     public string? Condition { get; init; }
 
     /// <summary>

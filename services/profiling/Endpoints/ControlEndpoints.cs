@@ -1,6 +1,7 @@
 using Ecom.Algorithms.Evaluation;
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
@@ -17,6 +18,7 @@ internal static class ControlEndpoints
 
     public static void MapControlGroups(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/audiences/{id:guid}/comparison", GetComparison).WithName(nameof(GetComparison))
+            .ProducesErrors(404)
             .WithSummary("Orders and spend of members and control group since they entered, with a 95 % interval.")
             .WithTags("Audiences").RequireScope(Scopes.Read);
 

@@ -1,5 +1,6 @@
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
@@ -10,6 +11,7 @@ internal static class ExportEndpoints
     public static void MapExport(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/customers/{customerId}/export", ExportCustomer)
             .WithName(nameof(ExportCustomer))
+            .ProducesErrors(404)
             .WithSummary("Everything that profiling holds about a customer.")
             .WithTags("Privacy")
             .RequireScope(Scopes.Admin);

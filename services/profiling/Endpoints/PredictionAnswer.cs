@@ -7,6 +7,7 @@ internal sealed record PredictionAnswer
 {
     public required string CustomerId { get; init; }
 
+    /// <summary>The version of the model.</summary>
     public required int ModelVersion { get; init; }
 
     public required DateTimeOffset At { get; init; }

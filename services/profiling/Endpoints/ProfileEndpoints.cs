@@ -3,6 +3,7 @@ using Ecom.Profiling.Segments;
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
@@ -17,16 +18,19 @@ internal static class ProfileEndpoints
     {
         app.MapGet("/v1/customers/{customerId}/profile", GetProfile)
             .WithName(nameof(GetProfile))
+            .ProducesErrors(404)
             .WithSummary("Orders, money, recency, visits, segment, interests and predictions of a customer; with "
                 + "nextProducts=3 also what to offer next.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/segments", GetSegments)
             .WithName(nameof(GetSegments))
+            .ProducesErrors(404)
             .WithSummary("Segments with sizes and centres in natural units.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/segments/{segment}/customers", GetCustomersOfSegment)
             .WithName(nameof(GetCustomersOfSegment))
+            .ProducesErrors(404)
             .WithSummary("Customers of a segment by id; cursor is the last id of the page before.")
             .RequireScope(Scopes.Read);
     }
@@ -122,6 +126,7 @@ internal static class ProfileEndpoints
 /// <summary>The segmentation that serves.</summary>
 internal sealed record SegmentsAnswer
 {
+    /// <summary>The version of the model.</summary>
     public required int ModelVersion { get; init; }
 
     /// <summary>Customers whose segment is about to be assigned.</summary>

@@ -2,6 +2,7 @@ using Ecom.Profiling.Reports;
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
@@ -18,12 +19,13 @@ internal static class ReportEndpoints
         var reports = app.MapGroup("/v1/reports").RequireScope(Scopes.Read);
         reports.MapGet("/cohorts", RetentionReports.GetCohorts)
             .WithName(nameof(RetentionReports.GetCohorts))
-            .WithTags(nameof(ReportEndpoints))
+            .AlsoProduces<string>("image/svg+xml")
+            .WithParameter("periods", "The number of months or weeks to report.")
             .WithSummary("Customers by the month or week (period) of their first order, and how many of them ordered "
                 + "in each one after it. format: json, csv or svg.");
         reports.MapGet("/recency-frequency", RetentionReports.GetRecencyFrequency)
             .WithName(nameof(RetentionReports.GetRecencyFrequency))
-            .WithTags(nameof(ReportEndpoints))
+            .AlsoProduces<string>("image/svg+xml")
             .WithSummary("How recently and how often customers ordered, and what they spent. format: json, csv "
                 + "or svg.");
         reports.MapGet("/segments", GetSegmentValues)
@@ -31,6 +33,9 @@ internal static class ReportEndpoints
             .WithSummary("What each segment is worth, the most first. format: json or csv.");
         reports.MapGet("/movements", MovementReport.GetAsync)
             .WithName("GetMovements")
+            .AlsoProduces<string>("image/svg+xml")
+            .WithParameter("periods", "The number of consecutive periods to report.")
+            .ProducesErrors(404)
             .WithSummary("How customers moved between segments within some days (default 30), period by period. "
                 + "format: json, csv or svg.");
         reports.MapGet("/groups", GroupReport.GetAsync)

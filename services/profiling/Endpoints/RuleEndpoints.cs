@@ -3,6 +3,7 @@ using Ecom.Profiling.Segments;
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
@@ -22,6 +23,8 @@ internal static class RuleEndpoints
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/baskets/complete", CompleteBasket)
             .WithName(nameof(CompleteBasket))
+            .WithParameter("products", "The ids of the products in the basket, separated by commas.")
+            .WithParameter("count", "The maximum number of products to suggest.")
             .WithSummary("Products that complete a basket (products=a,b), each with the rule that says so and "
                 + "its source.")
             .RequireScope(Scopes.Read);

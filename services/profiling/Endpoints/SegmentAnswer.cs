@@ -5,10 +5,13 @@ internal sealed record SegmentAnswer
 {
     public required string Name { get; init; }
 
+    /// <summary>The number of customers in the segment.</summary>
     public required long Customers { get; init; }
 
+    /// <summary>The days since the last order, at the centre of the segment.</summary>
     public required double TypicalRecencyDays { get; init; }
 
+    /// <summary>The number of orders, at the centre of the segment.</summary>
     public required double TypicalOrders { get; init; }
 
     /// <summary>Minor units of the base currency.</summary>

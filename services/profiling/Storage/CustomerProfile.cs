@@ -64,8 +64,10 @@ internal sealed record CustomerProfile
 
     public DateTimeOffset? LastSeenAt { get; init; }
 
+    /// <summary>The number of product views.</summary>
     public required long Views { get; init; }
 
+    /// <summary>The number of additions to the cart.</summary>
     public required long Carts { get; init; }
 
     /// <summary>What the customer likes.</summary>

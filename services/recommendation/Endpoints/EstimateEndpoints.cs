@@ -5,6 +5,7 @@ using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Settings;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -18,6 +19,7 @@ internal static class EstimateEndpoints
     public static void MapEstimates(this IEndpointRouteBuilder app) =>
         app.MapPost("/v1/placements/{name}/estimate", EstimatePlacement)
             .WithName(nameof(EstimatePlacement))
+            .ProducesErrors(404, 422)
             .WithSummary("Estimates what other settings or rules would have earned; 422 if there is too little data.")
             .RequireScope(Scopes.Ops);
 
@@ -95,6 +97,7 @@ internal static class EstimateEndpoints
 }
 
 /// <summary>What is to be judged.</summary>
+/// <example>{"settings": {"sources": ["personal", "popular"], "diversity": 0.5}}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record EstimateQuestion
 {

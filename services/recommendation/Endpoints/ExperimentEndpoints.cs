@@ -5,6 +5,7 @@ using Ecom.Recommendation.Settings;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -24,15 +25,20 @@ internal static partial class ExperimentEndpoints
             .WithSummary("All experiments, newest first.");
         group.MapPut("/{name}", PutExperiment)
             .WithName(nameof(PutExperiment))
+            .ProducesErrors(409)
             .WithSummary("Drafts an experiment, or changes a draft.");
         group.MapPost("/{name}/start", StartExperiment)
             .WithName(nameof(StartExperiment))
+            .ProducesErrors(404, 409)
             .WithSummary("Starts a draft: every replica assigns its visitors within two seconds.");
         group.MapPost("/{name}/stop", StopExperiment)
             .WithName(nameof(StopExperiment))
+            .WithParameter("winner", "The name of the arm that won. Omit it if the result is undecided.")
+            .ProducesErrors(404, 409)
             .WithSummary("Stops an experiment, with the arm that won or with none.");
         group.MapGet("/{name}/results", GetResults)
             .WithName("GetExperimentResults")
+            .ProducesErrors(404)
             .WithSummary("Conversion of each arm, differences with intervals that hold at every look, checks.");
         group.MapGet("/{name}/versions", (ChangeStore changes, string name, CancellationToken cancellation) =>
             changes.ListAsync("experiment", name, MostVersions, cancellation))

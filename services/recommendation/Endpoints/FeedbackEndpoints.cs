@@ -57,11 +57,13 @@ internal static class FeedbackEndpoints
 }
 
 /// <summary>A visitor is not interested in a product.</summary>
+/// <example>{"customerId": "ann", "productId": "mug"}</example>
 internal sealed record Feedback
 {
     /// <summary>Known customer; else the browser must be named.</summary>
     public string? CustomerId { get; init => field = CleanText.ForLookup(value); }
 
+    /// <summary>The browser's id, for a visitor who is not signed in.</summary>
     public string? AnonymousId { get; init => field = CleanText.ForLookup(value); }
 
     [Required]

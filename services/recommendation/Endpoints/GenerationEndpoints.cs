@@ -1,5 +1,6 @@
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Endpoints;
@@ -17,6 +18,7 @@ internal static class GenerationEndpoints
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/generations", PostGeneration)
             .WithName(nameof(PostGeneration))
+            .ProducesErrors(409)
             .WithSummary("Makes the current model's lists again.")
             .RequireScope(Scopes.Ops);
     }

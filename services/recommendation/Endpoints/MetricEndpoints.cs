@@ -1,6 +1,7 @@
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Endpoints;
@@ -14,6 +15,8 @@ internal static class MetricEndpoints
     public static void MapMetrics(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/metrics/placements", GetPlacementMetrics)
             .WithName(nameof(GetPlacementMetrics))
+            .WithParameter("from", "The first day, in UTC. The default is a week before the last day.")
+            .WithParameter("to", "The last day, in UTC. The default is today.")
             .WithSummary("Clicks, carts, orders, revenue and coverage by day, placement, model version and arm.")
             .RequireScope(Scopes.Read, Scopes.Ops);
 

@@ -5,6 +5,7 @@ using Ecom.Recommendation.Settings;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -29,10 +30,13 @@ internal static partial class PlacementEndpoints
             .RequireScope(Scopes.Ops);
         app.MapPut("/v1/placements/{name}", PutPlacement)
             .WithName(nameof(PutPlacement))
+            .WithParameter("expectedVersion", "The version that you last read. If it has changed, you get 409.")
+            .ProducesErrors(409)
             .WithSummary("Adds or changes a placement.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/placements/{name}", DeletePlacement)
             .WithName(nameof(DeletePlacement))
+            .ProducesErrors(404)
             .WithSummary("Deletes a placement: requests that name it are refused.")
             .RequireScope(Scopes.Ops);
     }
@@ -97,7 +101,9 @@ internal static partial class PlacementEndpoints
 /// <summary>A placement as it is now.</summary>
 internal sealed record PlacementVersion
 {
+    /// <summary>The placement's name.</summary>
     public required string Name { get; init; }
 
+    /// <summary>The version, which increases with every change.</summary>
     public required int Version { get; init; }
 }

@@ -72,5 +72,6 @@ internal sealed record PredictedRating
     /// <summary>Whether anybody had rated the product; if not, the answer rests on the visitor alone.</summary>
     public required bool IsProductRated { get; init; }
 
+    /// <summary>The version of the model.</summary>
     public required int ModelVersion { get; init; }
 }

@@ -3,6 +3,7 @@ using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Settings;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -36,6 +37,7 @@ internal static class RecommendationEndpoints
             .RequireScope(Scopes.Ops, Scopes.Read);
         app.MapGet("/v1/products/{productId}/similar", GetSimilar)
             .WithName(nameof(GetSimilar))
+            .WithParameter("count", "The number of products to return.")
             .WithSummary("Products that go with a product.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read, Scopes.Collect)

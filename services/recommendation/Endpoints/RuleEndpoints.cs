@@ -5,6 +5,7 @@ using Ecom.Recommendation.Settings;
 using Ecom.Recommendation.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Endpoints;
@@ -29,15 +30,19 @@ internal static class RuleEndpoints
         group.MapPut("/{number:long}", PutRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithName(nameof(PutRule))
+            .ProducesErrors(404, 409)
             .WithSummary("Changes a draft.");
         group.MapPost("/{number:long}/simulate", SimulateRule)
             .WithName(nameof(SimulateRule))
+            .ProducesErrors(404)
             .WithSummary("Shows what the rule would have changed in last week's answers.");
         group.MapPost("/{number:long}/activate", ActivateRule)
             .WithName(nameof(ActivateRule))
+            .ProducesErrors(404, 409)
             .WithSummary("Activates a draft: every replica follows within two seconds.");
         group.MapPost("/{number:long}/retire", RetireRule)
             .WithName(nameof(RetireRule))
+            .ProducesErrors(404, 409)
             .WithSummary("Retires an active rule.");
         group.MapGet("/{number:long}/versions", (ChangeStore changes, long number, CancellationToken cancellation) =>
             changes.ListAsync(

@@ -7,11 +7,13 @@ internal sealed record ArmResult
 {
     public required string Arm { get; init; }
 
+    /// <summary>The number of visitors assigned to the arm.</summary>
     public required long Visitors { get; init; }
 
     /// <summary>Visitors whose window is over; means and differences are theirs.</summary>
     public required long MeasuredVisitors { get; init; }
 
+    /// <summary>The number of recommendation responses served.</summary>
     public required long Answers { get; init; }
 
     /// <summary>Mean of each metric with its interval.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Ecom.Recommendation.Placements;
 
@@ -7,6 +8,7 @@ namespace Ecom.Recommendation.Experiments;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ArmPlan
 {
+    [Required]
     public string Name { get; init; } = string.Empty;
 
     /// <summary>Share of the visitors who take part, relative to the other arms. Default 1.</summary>
@@ -30,6 +32,8 @@ internal sealed record GuardRail
     public static IReadOnlyList<string> Names { get; } =
         ["emptyShare", "slowShare", "degradedShare", .. VisitorMetrics.Names];
 
+    /// <summary>emptyShare, slowShare, degradedShare, click, cart, buy or revenue.</summary>
+    [Required]
     public string Metric { get; init; } = string.Empty;
 
     /// <summary>How much worse, in the metric's own unit, is still borne. Default 0.</summary>
@@ -53,6 +57,7 @@ internal sealed record Experiment
 
     public required string Name { get; init; }
 
+    /// <summary>The version, which increases with every change.</summary>
     public required int Version { get; init; }
 
     /// <summary>draft, running or stopped.</summary>

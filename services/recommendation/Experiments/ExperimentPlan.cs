@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Settings;
@@ -5,15 +6,21 @@ using Ecom.Recommendation.Settings;
 namespace Ecom.Recommendation.Experiments;
 
 /// <summary>A comparison of ways to fill a placement, as it is sent and stored.</summary>
+/// <example>
+/// {"placement": "home", "owner": "merchandising", "metric": "click", "arms": [{"name": "control"},
+///  {"name": "trending", "settings": {"sources": ["trending", "popular"]}}]}
+/// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ExperimentPlan
 {
     private const int MostArms = 8;
 
     /// <summary>Placement whose visitors take part.</summary>
+    [Required]
     public string Placement { get; init; } = string.Empty;
 
     /// <summary>Who is responsible for it.</summary>
+    [Required]
     public string Owner { get; init; } = string.Empty;
 
     /// <summary>What is believed, in a sentence.</summary>
@@ -23,6 +30,7 @@ internal sealed record ExperimentPlan
     public double Share { get; init; } = 1;
 
     /// <summary>2 to 8 arms; the first is the control.</summary>
+    [Required]
     public IReadOnlyList<ArmPlan> Arms { get; init => field = value ?? []; } = [];
 
     /// <summary>What decides: click, cart, buy (share of visitors) or revenue (a visitor). Default click.</summary>

@@ -92,10 +92,13 @@ internal sealed record ExperimentResults
 /// <summary>A mean; no ends while there are too few visitors.</summary>
 internal sealed record MetricInterval
 {
+    /// <summary>The mean per visitor: a share from 0 to 1, or revenue in minor units of the base currency.</summary>
     public required double Mean { get; init; }
 
+    /// <summary>The lower bound of the confidence interval.</summary>
     public double? Low { get; init; }
 
+    /// <summary>The upper bound of the confidence interval.</summary>
     public double? High { get; init; }
 
     public static MetricInterval Of(ConfidenceInterval interval) => new()
@@ -109,10 +112,13 @@ internal sealed record MetricInterval
 /// <summary>A difference of two means; no ends while there are too few visitors.</summary>
 internal sealed record MetricDifference
 {
+    /// <summary>The arm's mean minus the control's, in the metric's unit.</summary>
     public required double Difference { get; init; }
 
+    /// <summary>The lower bound of the confidence interval.</summary>
     public double? Low { get; init; }
 
+    /// <summary>The upper bound of the confidence interval.</summary>
     public double? High { get; init; }
 
     /// <summary>Always-valid.</summary>
@@ -137,5 +143,6 @@ internal sealed record BrokenRail
     /// <summary>To the control.</summary>
     public required double Difference { get; init; }
 
+    /// <summary>The deterioration that was allowed, in the metric's unit.</summary>
     public required double Tolerance { get; init; }
 }

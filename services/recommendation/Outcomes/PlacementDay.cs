@@ -17,6 +17,7 @@ internal sealed record PlacementDay
     /// <summary>Index of the arm; 0 outside experiments.</summary>
     public required int Arm { get; init; }
 
+    /// <summary>The number of recommendation responses served.</summary>
     public required long Answers { get; init; }
 
     /// <summary>Products shown, each answer's counted.</summary>
@@ -25,6 +26,7 @@ internal sealed record PlacementDay
     /// <summary>Answers without any product.</summary>
     public required long Empty { get; init; }
 
+    /// <summary>The number of degraded responses.</summary>
     public required long Degraded { get; init; }
 
     /// <summary>Answers that took longer than <c>Recommendation:SlowAnswer</c>.</summary>
@@ -33,6 +35,7 @@ internal sealed record PlacementDay
     /// <summary>Products of an answer that were clicked.</summary>
     public required long Clicks { get; init; }
 
+    /// <summary>The number of recommended products that were added to a cart.</summary>
     public required long Carts { get; init; }
 
     /// <summary>Order lines attributed.</summary>
@@ -50,8 +53,10 @@ internal sealed record PlacementDay
     /// <summary>Clicks by product shown.</summary>
     public double ClickRate => Share(Clicks, Impressions);
 
+    /// <summary>Additions to a cart per product shown.</summary>
     public double CartRate => Share(Carts, Impressions);
 
+    /// <summary>Attributed order lines per product shown.</summary>
     public double BuyRate => Share(Orders, Impressions);
 
     /// <summary>Different products shown, as a share of the catalogue.</summary>

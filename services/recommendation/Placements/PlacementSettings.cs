@@ -1,9 +1,11 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Ecom.Recommendation.Settings;
 
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>A placement as it is stored and sent: what is left out takes its default.</summary>
+/// <example>{"sources": ["personal", "trending"], "fallback": ["popular"], "count": 8, "diversity": 0.5}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PlacementSettings
 {
@@ -12,6 +14,7 @@ internal sealed record PlacementSettings
     /// <summary>
     /// Lists in order: personal, session, similar, bought-together, segment, trending, popular, catalogue.
     /// </summary>
+    [Required]
     public IReadOnlyList<string> Sources { get; init => field = value ?? []; } = [];
 
     /// <summary>Lists that fill what the sources leave open. Default none: then comes any product on sale.</summary>

@@ -80,8 +80,10 @@ internal sealed record RecommendedProduct
 /// <summary>The model behind an answer.</summary>
 internal sealed record AnsweringModel
 {
+    /// <summary>The version of the model.</summary>
     public required int Version { get; init; }
 
+    /// <summary>The name of the training algorithm.</summary>
     public required string Trainer { get; init; }
 
     /// <summary>The set of lists that is served.</summary>

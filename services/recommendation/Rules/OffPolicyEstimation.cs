@@ -33,6 +33,7 @@ internal sealed record OffPolicyEstimation
     /// <summary>95 % interval of it; for one look, not for peeking.</summary>
     public required double Low { get; init; }
 
+    /// <summary>The upper bound of the 95% interval of the click rate.</summary>
     public required double High { get; init; }
 
     /// <summary>The same by plain inverse propensities: far from it means that the log is thin.</summary>

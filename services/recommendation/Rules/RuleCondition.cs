@@ -16,11 +16,13 @@ internal sealed record RuleCondition
     /// <summary>Minor units of the base currency, included.</summary>
     public long? PriceFrom { get; init; }
 
+    /// <summary>The highest price, inclusive, in minor units of the base currency.</summary>
     public long? PriceTo { get; init; }
 
     /// <summary>Units on hand, included; unknown stock fits no bound.</summary>
     public int? StockFrom { get; init; }
 
+    /// <summary>The highest number of units in stock, inclusive.</summary>
     public int? StockTo { get; init; }
 
     /// <summary>known or anonymous; null: everybody.</summary>

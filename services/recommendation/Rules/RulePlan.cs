@@ -1,21 +1,29 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Ecom.Recommendation.Settings;
 
 namespace Ecom.Recommendation.Rules;
 
 /// <summary>A business rule as it is sent and stored. Exactly one of the four effects is stated.</summary>
+/// <example>
+/// {"title": "Promote lamps", "owner": "merchandising", "expiresAt": "2030-12-31T00:00:00Z",
+///  "when": {"categories": ["Home / Lights"], "stockFrom": 5}, "promote": 0.3}
+/// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record RulePlan
 {
     private const int MostValues = 200;
 
     /// <summary>What it is for, in a few words.</summary>
+    [Required]
     public string Title { get; init; } = string.Empty;
 
     /// <summary>Who is responsible for it.</summary>
+    [Required]
     public string Owner { get; init; } = string.Empty;
 
     /// <summary>When it stops by itself.</summary>
+    [Required]
     public DateTimeOffset? ExpiresAt { get; init; }
 
     /// <summary>Higher wins where two rules want the same position, or one product twice. Default 0.</summary>
@@ -25,6 +33,7 @@ internal sealed record RulePlan
     public IReadOnlyList<string> Placements { get; init => field = value ?? []; } = [];
 
     /// <summary>Products that it is about.</summary>
+    [Required]
     public RuleCondition When { get; init => field = value ?? new(); } = new();
 
     /// <summary>Position, from 1, that the first matching product takes.</summary>
@@ -124,8 +133,10 @@ internal sealed record RulePlan
 /// <summary>A rule with its state.</summary>
 internal sealed record Rule
 {
+    /// <summary>The rule's id.</summary>
     public required long Number { get; init; }
 
+    /// <summary>The version, which increases with every change.</summary>
     public required int Version { get; init; }
 
     /// <summary>draft, active or retired.</summary>

@@ -386,8 +386,10 @@ internal readonly record struct RuleCandidate(string ProductId, CatalogueProduct
 /// <summary>What a rule does to a product.</summary>
 internal sealed record RuleVerdict
 {
+    /// <summary>The rule's number.</summary>
     public required long Rule { get; init; }
 
+    /// <summary>The rule's title.</summary>
     public required string Title { get; init; }
 
     /// <summary>pin, boost, exclude or promote.</summary>

@@ -15,6 +15,7 @@ internal sealed record RuleSimulation
     /// <summary>Answers in which it changes a product or its position.</summary>
     public required int Changed { get; init; }
 
+    /// <summary>The share of responses that change, from 0 to 1.</summary>
     public double ChangedShare => Answers == 0 ? 0 : (double)Changed / Answers;
 
     /// <summary>Products that come into answers, most often first.</summary>
@@ -125,17 +126,22 @@ internal sealed record ProductCount
 {
     public required string ProductId { get; init; }
 
+    /// <summary>The number of responses.</summary>
     public required int Answers { get; init; }
 }
 
 /// <summary>An answer before and after.</summary>
 internal sealed record RuleExample
 {
+    /// <summary>The id of the response.</summary>
     public required string RecommendationId { get; init; }
 
+    /// <summary>The placement's name.</summary>
     public required string Placement { get; init; }
 
+    /// <summary>The product ids without the rule.</summary>
     public required IReadOnlyList<string> Before { get; init; }
 
+    /// <summary>The product ids with the rule.</summary>
     public required IReadOnlyList<string> After { get; init; }
 }

@@ -229,6 +229,7 @@ internal sealed record Generation
     [System.Text.Json.Serialization.JsonPropertyName("generation")]
     public required long Number { get; init; }
 
+    /// <summary>The version of the model.</summary>
     public required int ModelVersion { get; init; }
 
     public required string Trainer { get; init; }
@@ -242,12 +243,14 @@ internal sealed record Generation
     /// <summary>Last customer whose list is written.</summary>
     public required string CustomerCursor { get; init; }
 
+    /// <summary>The number of customer lists written.</summary>
     public required int Customers { get; init; }
 
     /// <summary>Customers and browsers whose lists are written; null if none were counted.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public int? Visitors { get; init; }
 
+    /// <summary>The number of product lists written.</summary>
     public required int Products { get; init; }
 
     public required DateTimeOffset CreatedAt { get; init; }

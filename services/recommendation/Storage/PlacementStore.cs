@@ -121,6 +121,7 @@ internal sealed record StoredPlacement
 {
     public required string Name { get; init; }
 
+    /// <summary>The version, which increases with every change.</summary>
     public required int Version { get; init; }
 
     public required PlacementSettings Settings { get; init; }

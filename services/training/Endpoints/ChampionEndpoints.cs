@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.Training.Storage;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -15,15 +16,19 @@ internal static class ChampionEndpoints
         var model = app.MapGroup("/v1/models/{name}").WithTags("Champions");
         model.MapGet("/champion", GetAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("GetChampion")
+            .ProducesErrors(404)
             .WithSummary("What the deciding services poll: version, trainer, artefact and its checksum.");
         model.MapGet("/challenger", GetChallengerAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("GetChallenger")
+            .ProducesErrors(404)
             .WithSummary("The newest version that is not champion, for services that run it in the shadow.");
         model.MapPost("/promote", PromoteAsync).RequireScope(Scopes.Ops)
             .WithName("PromoteVersion")
+            .ProducesErrors(404, 409)
             .WithSummary("Makes a version champion, whatever its gate said.");
         model.MapPost("/rollback", RollBackAsync).RequireScope(Scopes.Ops)
             .WithName("RollBack")
+            .ProducesErrors(404, 409)
             .WithSummary("Makes an earlier champion the champion again; by default the one before.");
     }
 

@@ -8,8 +8,10 @@ internal sealed record ChampionResponse
 {
     public required string Model { get; init; }
 
+    /// <summary>The version of the model.</summary>
     public required int Version { get; init; }
 
+    /// <summary>The name of the training algorithm.</summary>
     public required string Trainer { get; init; }
 
     /// <summary>Path of the artefact under this service's address.</summary>
@@ -18,6 +20,7 @@ internal sealed record ChampionResponse
     /// <summary>SHA-256 of the artefact, lower-case hex.</summary>
     public required string ArtefactSha256 { get; init; }
 
+    /// <summary>The size of the model file in bytes.</summary>
     public required long ArtefactBytes { get; init; }
 
     /// <summary>What an event counts in a history, by kind; null when all count 1.</summary>

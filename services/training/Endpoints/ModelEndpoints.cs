@@ -1,4 +1,5 @@
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.Training.Registry;
 using Ecom.Training.Storage;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -17,12 +18,17 @@ internal static class ModelEndpoints
         models.MapGet("/", ListAsync).WithName("ListModels")
             .WithSummary("Models with their champion and challenger.");
         models.MapGet("/{name}", GetAsync).WithName("GetModel")
+            .ProducesErrors(404)
             .WithSummary("A model: champion, challenger, who promoted what and why, live quality.");
         models.MapGet("/{name}/versions", ListVersionsAsync).WithName("ListVersions")
+            .ProducesErrors(404)
             .WithSummary("Versions of a model, newest first, with metrics and verdict.");
         models.MapGet("/{name}/versions/{version:int}", GetVersionAsync).WithName("GetVersion")
+            .ProducesErrors(404)
             .WithSummary("A version.");
         models.MapGet("/{name}/versions/{version:int}/artefact", DownloadAsync).WithName("DownloadArtefact")
+            .Produces<Stream>(contentType: "application/octet-stream")
+            .ProducesErrors(404, 500)
             .WithSummary("The artefact; its ETag is its SHA-256.");
     }
 

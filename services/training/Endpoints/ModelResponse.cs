@@ -9,10 +9,13 @@ internal sealed record ModelResponse
 {
     public required string Name { get; init; }
 
+    /// <summary>The highest version number.</summary>
     public required int LastVersion { get; init; }
 
+    /// <summary>The version in service. Null if there is none.</summary>
     public int? Champion { get; init; }
 
+    /// <summary>The version that is being compared with the champion. Null if there is none.</summary>
     public int? Challenger { get; init; }
 
     /// <summary>Who promoted or rolled back what and why, newest first.</summary>
@@ -25,14 +28,17 @@ internal sealed record ModelResponse
 /// <summary>Live quality of a version over a window.</summary>
 internal sealed record OutcomesResponse
 {
+    /// <summary>The version of the model.</summary>
     public required int Version { get; init; }
 
     public required DateTimeOffset From { get; init; }
 
     public required DateTimeOffset To { get; init; }
 
+    /// <summary>The number of outcomes measured.</summary>
     public required int SampleSize { get; init; }
 
+    /// <summary>The quality metrics by name.</summary>
     public required IReadOnlyDictionary<string, double> Metrics { get; init; }
 
     public static OutcomesResponse Of(OutcomesRow row) => new()
@@ -50,14 +56,17 @@ internal sealed record VersionResponse
 {
     public required string Model { get; init; }
 
+    /// <summary>The version of the model.</summary>
     public required int Version { get; init; }
 
     public required string Trainer { get; init; }
 
     public required Guid RunId { get; init; }
 
+    /// <summary>The seed of the random number generator.</summary>
     public required int Seed { get; init; }
 
+    /// <summary>The trainer's options by name.</summary>
     public required JsonElement Options { get; init; }
 
     /// <summary>What the run chose by searching; null if there was nothing to choose.</summary>
@@ -78,6 +87,7 @@ internal sealed record VersionResponse
     /// <summary>The same of that champion's recipe, in the same run.</summary>
     public IReadOnlyDictionary<string, double>? ChampionMetrics { get; init; }
 
+    /// <summary>Whether it passed the quality gate for promotion.</summary>
     public required bool PassedGate { get; init; }
 
     /// <summary>Why it passed or not.</summary>
@@ -87,6 +97,7 @@ internal sealed record VersionResponse
 
     public required string ArtefactPath { get; init; }
 
+    /// <summary>The size of the model file in bytes.</summary>
     public required long ArtefactBytes { get; init; }
 
     public required string ArtefactSha256 { get; init; }

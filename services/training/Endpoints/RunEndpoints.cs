@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Security.Claims;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.Training.Storage;
 using Ecom.Training.Trainers;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -22,12 +23,15 @@ internal static class RunEndpoints
             .WithSummary("Queues a run. A known runId starts nothing.");
         runs.MapGet("/", ListAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("ListRuns")
+            .WithParameter("state", "queued, running, succeeded, failed or cancelled.")
             .WithSummary("Runs, newest first.");
         runs.MapGet("/{id:guid}", GetAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("GetRun")
+            .ProducesErrors(404)
             .WithSummary("A run: state, progress, log, data set, error.");
         runs.MapPost("/{id:guid}/cancel", CancelAsync).RequireScope(Scopes.Ops)
             .WithName("CancelRun")
+            .ProducesErrors(404, 409)
             .WithSummary("Cancels a queued run at once; a running one is killed within seconds.");
     }
 

@@ -26,6 +26,7 @@ internal sealed record RunResponse
 
     public required string RequestedBy { get; init; }
 
+    /// <summary>The trainer's options by name.</summary>
     public required JsonElement Options { get; init; }
 
     /// <summary>queued, running, succeeded, failed or cancelled.</summary>
@@ -34,6 +35,7 @@ internal sealed record RunResponse
     /// <summary>Share done, 0 to 1.</summary>
     public required double Progress { get; init; }
 
+    /// <summary>The step that the run is at.</summary>
     public required string Stage { get; init; }
 
     /// <summary>Why it failed and what to do.</summary>
@@ -44,8 +46,10 @@ internal sealed record RunResponse
 
     public required bool CancelRequested { get; init; }
 
+    /// <summary>The number of times that the run has been started.</summary>
     public required int Attempt { get; init; }
 
+    /// <summary>The replica that executes the run.</summary>
     public string? Owner { get; init; }
 
     public DataSet? DataSet { get; init; }

@@ -94,6 +94,7 @@ internal sealed record DataSet
     /// <summary>Path it was read from.</summary>
     public required string Source { get; init; }
 
+    /// <summary>The number of rows.</summary>
     public required long Rows { get; init; }
 
     /// <summary>SHA-256 of the rows in canonical order: equal data, equal checksum.</summary>

@@ -53,8 +53,10 @@ internal sealed record PromotionRow
 {
     public required string Model { get; init; }
 
+    /// <summary>The version that was promoted.</summary>
     public required int Version { get; init; }
 
+    /// <summary>The version that it replaced. Null if there was none.</summary>
     public int? PreviousVersion { get; init; }
 
     public required string Kind { get; init; }
@@ -69,12 +71,16 @@ internal sealed record PromotionRow
 /// <summary>A model at a glance.</summary>
 internal sealed record ModelRow
 {
+    /// <summary>The model's name.</summary>
     public required string Name { get; init; }
 
+    /// <summary>The highest version number.</summary>
     public required int LastVersion { get; init; }
 
+    /// <summary>The version in service. Null if there is none.</summary>
     public int? Champion { get; init; }
 
+    /// <summary>The version that is being compared with the champion. Null if there is none.</summary>
     public int? Challenger { get; init; }
 }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Storage;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Diagnostics;
@@ -33,9 +34,14 @@ internal static class Problems
                     "Send a valid key in X-Api-Key, as Bearer token, or as user name of HTTP Basic.";
             }
 
-            if (context.HttpContext.Response.StatusCode == StatusCodes.Status403Forbidden)
+            if (context.HttpContext.Response.StatusCode == StatusCodes.Status403Forbidden
+                && context.ProblemDetails.Detail is null)
             {
-                context.ProblemDetails.Detail ??= "The key is known but lacks the scope that this path needs.";
+                var scopes = Scopes.GetRequired(
+                    context.HttpContext.GetEndpoint()?.Metadata ?? EndpointMetadataCollection.Empty);
+                context.ProblemDetails.Detail =
+                    $"This request needs a key with the scope {string.Join(" or ", scopes)}.";
+                context.ProblemDetails.Extensions["requiredScopes"] = scopes;
             }
 
             Shorten(context.ProblemDetails);

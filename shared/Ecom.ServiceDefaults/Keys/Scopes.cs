@@ -1,4 +1,6 @@
 using System.Security.Claims;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Authorization.Infrastructure;
 using Microsoft.AspNetCore.Builder;
 
 namespace Ecom.ServiceDefaults.Keys;
@@ -49,4 +51,13 @@ public static class Scopes
         endpoint.RequireAuthorization(policy => policy
             .RequireAuthenticatedUser()
             .RequireClaim(ApiKeyHandler.ScopeClaim, [.. scopes, Admin]));
+
+    /// <summary>Returns the scopes that grant access to an endpoint, given its metadata.</summary>
+    internal static string[] GetRequired(IEnumerable<object> metadata) =>
+    [
+        .. metadata.OfType<AuthorizationPolicy>()
+            .SelectMany(policy => policy.Requirements.OfType<ClaimsAuthorizationRequirement>())
+            .SelectMany(requirement => requirement.AllowedValues!)
+            .Distinct(),
+    ];
 }

@@ -1,5 +1,6 @@
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.ServiceDefaults.Storage;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -24,6 +25,7 @@ public static class GenerationEndpoints
             .RequireScope(Scopes.Ops);
         app.MapPost("/v1/generations", BeginGeneration)
             .WithName(nameof(BeginGeneration))
+            .WithParameter("verify", "The number of entities to compare with the previous generation.")
             .WithSummary($"Rebuilds online state from {source}; verify is how many entities to compare.")
             .RequireScope(Scopes.Ops);
     }

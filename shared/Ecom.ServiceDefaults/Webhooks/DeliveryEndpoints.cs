@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -15,12 +16,16 @@ internal static class DeliveryEndpoints
     {
         webhooks.MapGet("/{webhookId:guid}/deliveries", GetDeliveries)
             .WithName(nameof(GetDeliveries))
-            .WithSummary("Deliveries; state=dead lists dead letters; continue with after=next.");
+            .WithParameter("state", "pending, delivered or dead.")
+            .ProducesErrors(404)
+            .WithSummary("Deliveries; state=dead lists dead letters.");
         webhooks.MapPost("/{webhookId:guid}/deliveries/{deliveryId:guid}/replay", ReplayDelivery)
             .WithName(nameof(ReplayDelivery))
+            .ProducesErrors(404)
             .WithSummary("Sends a finished delivery again, with the same id.");
         webhooks.MapPost("/{webhookId:guid}/replay", ReplayDeliveries)
             .WithName(nameof(ReplayDeliveries))
+            .ProducesErrors(404)
             .WithSummary("Sends the dead letters of a range of events or of a time again, with the same ids.")
             .WithDescription(
                 "from and to are positions, since and until times; delivered=true sends delivered ones too.");

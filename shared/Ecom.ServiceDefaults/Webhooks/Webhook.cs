@@ -47,8 +47,10 @@ internal sealed record Delivery
     /// <summary>pending, delivered or dead.</summary>
     public required string State { get; init; }
 
+    /// <summary>The number of delivery attempts so far.</summary>
     public required int Attempts { get; init; }
 
+    /// <summary>The time of the next attempt.</summary>
     public required DateTimeOffset NextAt { get; init; }
 
     /// <summary>Status of the last answer; null if there was none.</summary>

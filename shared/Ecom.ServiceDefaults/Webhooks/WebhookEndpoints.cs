@@ -1,4 +1,5 @@
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -15,20 +16,26 @@ internal static class WebhookEndpoints
 
     public static void Map(IEndpointRouteBuilder app, string scope)
     {
-        var webhooks = app.MapGroup("/v1/webhooks").RequireScope(scope).WithTags(nameof(WebhookEndpoints));
+        var webhooks = app.MapGroup("/v1/webhooks").RequireScope(scope);
         webhooks.MapGet("", GetWebhooks).WithName(nameof(GetWebhooks)).WithSummary("All webhooks.");
         webhooks.MapPost("", AddWebhook)
             .WithName(nameof(AddWebhook))
+            .ProducesErrors(409)
             .WithSummary("Subscribes to events from now on; the answer shows the secret, only this once.");
-        webhooks.MapGet("/{webhookId:guid}", GetWebhook).WithName(nameof(GetWebhook)).WithSummary("One webhook.");
+        webhooks.MapGet("/{webhookId:guid}", GetWebhook).WithName(nameof(GetWebhook))
+            .ProducesErrors(404)
+            .WithSummary("One webhook.");
         webhooks.MapDelete("/{webhookId:guid}", RemoveWebhook)
             .WithName(nameof(RemoveWebhook))
+            .ProducesErrors(404)
             .WithSummary("Ends a subscription and drops its pending deliveries.");
         webhooks.MapPost("/{webhookId:guid}/rotate", RotateSecret)
             .WithName(nameof(RotateSecret))
+            .ProducesErrors(404)
             .WithSummary("Makes a new secret; the old one also signs for a while.");
         webhooks.MapPost("/{webhookId:guid}/test", TestWebhook)
             .WithName(nameof(TestWebhook))
+            .ProducesErrors(404)
             .WithSummary("Sends an event of kind \"test\" at once and returns the receiver's answer.");
         webhooks.MapDeliveries();
     }

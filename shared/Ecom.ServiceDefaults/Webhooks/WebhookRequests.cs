@@ -1,9 +1,13 @@
+using System.ComponentModel.DataAnnotations;
+
 namespace Ecom.ServiceDefaults.Webhooks;
 
 /// <summary>A subscription to be made.</summary>
+/// <example>{"url": "https://shop.example/hooks/ecom"}</example>
 internal sealed record WebhookRequest
 {
     /// <summary>Where to: https, a public address; required.</summary>
+    [Required]
     public string? Url { get; init; }
 
     /// <summary>Kinds of events; null or empty is all.</summary>
@@ -23,6 +27,7 @@ internal sealed record SecretResponse
 }
 
 /// <summary>A rotation.</summary>
+/// <example>{"overlapHours": 24}</example>
 internal sealed record RotateRequest
 {
     /// <summary>How long the secret until now signs too: 0–168 hours, 24 by default.</summary>
@@ -30,6 +35,7 @@ internal sealed record RotateRequest
 }
 
 /// <summary>Which ended deliveries to send again: all that fit everything that is given.</summary>
+/// <example>{"since": "2026-03-01T00:00:00Z"}</example>
 internal sealed record ReplayRequest
 {
     /// <summary>First position of an event; null is the first.</summary>

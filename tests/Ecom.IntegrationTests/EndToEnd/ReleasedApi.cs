@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Ecom.Cli.Infrastructure;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
@@ -10,6 +11,9 @@ namespace Ecom.IntegrationTests.EndToEnd;
 /// <param name="now">The one of today.</param>
 internal sealed class ReleasedApi(JsonNode released, JsonNode now)
 {
+    private static readonly string[] _alwaysRequired = File.ReadAllLines(Path.Combine(
+        Repository.Root, "tests", "Ecom.IntegrationTests", "EndToEnd", "Released", "required-fields.txt"));
+
     private readonly HashSet<(string, string)> _compared = [];
     private readonly List<string> _breaks = [];
 
@@ -96,7 +100,9 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
             }
         }
 
-        _breaks.AddRange(demanded.Where(_ => !isAnswer).Select(property => $"{name}.{property} is demanded"));
+        _breaks.AddRange(demanded
+            .Where(property => !isAnswer && !_alwaysRequired.Contains($"{name}.{property}"))
+            .Select(property => $"{name}.{property} is demanded"));
         CompareSchema($"{name}[]", then["items"], today["items"], isAnswer);
     }
 
@@ -106,7 +112,8 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
     // A property that may be null is one of several schemas.
     private static JsonNode Resolve(JsonNode document, JsonNode schema)
     {
-        var one = schema["oneOf"]?.AsArray().FirstOrDefault(choice => choice!["$ref"] is not null) ?? schema;
+        var choices = schema["oneOf"] ?? schema["anyOf"];
+        var one = choices?.AsArray().FirstOrDefault(choice => choice!["$ref"] is not null) ?? schema;
         return one["$ref"]?.GetValue<string>() is { } reference
             ? document["components"]!["schemas"]![reference[(reference.LastIndexOf('/') + 1)..]]!
             : one;

@@ -1,3 +1,4 @@
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -13,6 +14,7 @@ internal static class DiscardEndpoints
     public static void MapDiscards(this RouteGroupBuilder group)
     {
         group.MapPost("/{id:guid}/discard", DiscardError).WithName(nameof(DiscardError))
+            .ProducesErrors(404, 409)
             .WithSummary("Discards one parked message.");
         group.MapPost("/discard", DiscardErrors).WithName(nameof(DiscardErrors))
             .WithSummary("Discards parked messages of a queue or type, oldest first.");

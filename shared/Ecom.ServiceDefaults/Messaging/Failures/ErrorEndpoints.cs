@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -22,10 +23,14 @@ internal static class ErrorEndpoints
     {
         var group = app.MapGroup("/v1/errors").RequireScope(Scopes.Ops).WithTags("Errors");
         group.MapGet("/", ListErrors).WithName(nameof(ListErrors))
+            .WithParameter("type", "The message type, such as OrderPlaced.")
+            .WithParameter("state", "parked, replayed or discarded.")
             .WithSummary("Failed messages, newest first, and how many there are by queue and fault.");
         group.MapGet("/{id:guid}", GetError).WithName(nameof(GetError))
+            .ProducesErrors(404)
             .WithSummary("One failed message: headers, body, fault, stack.");
         group.MapPost("/{id:guid}/replay", ReplayError).WithName(nameof(ReplayError))
+            .ProducesErrors(404, 409)
             .WithSummary("Returns one message to its queue. Repeating this is harmless.");
         group.MapPost("/replay", ReplayErrors).WithName(nameof(ReplayErrors))
             .WithSummary("Returns parked messages to their queues, oldest first.");

@@ -1,5 +1,7 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text;
 using System.Text.Json;
+using Ecom.ServiceDefaults.OpenApi;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
@@ -10,6 +12,20 @@ namespace Ecom.ServiceDefaults.Messaging.Failures;
 internal sealed record ErrorPage(IReadOnlyList<ErrorItem> Items, string? Next, IReadOnlyList<ParkedCount> Counts);
 
 /// <summary>A failed message without body.</summary>
+/// <param name="Id">The id for reading, replaying or discarding the message.</param>
+/// <param name="Queue">The queue of the consumer that failed.</param>
+/// <param name="MessageId">The message's id on the bus.</param>
+/// <param name="MessageType">The full name of the message type.</param>
+/// <param name="Fault">The type of the exception.</param>
+/// <param name="FaultMessage">The message of the exception.</param>
+/// <param name="Attempts">The number of failed attempts.</param>
+/// <param name="FirstFailedAt">The time of the first failure.</param>
+/// <param name="LastFailedAt">The time of the last failure.</param>
+/// <param name="TraceId">The id of the trace, as 32 hexadecimal digits.</param>
+/// <param name="State">parked, replayed or discarded.</param>
+/// <param name="HandledAt">The time at which it was replayed or discarded.</param>
+/// <param name="HandledBy">The client that replayed or discarded it.</param>
+/// <param name="HandledReason">The reason given for discarding it.</param>
 internal sealed record ErrorItem(
     Guid Id,
     string Queue,
@@ -43,7 +59,7 @@ internal sealed record ErrorDetail(
     ErrorItem Message,
     string? ContentType,
     JsonElement Headers,
-    JsonElement? Body,
+    [property: AnyJson] JsonElement? Body,
     string? BodyText,
     int BodyBytes,
     string? FaultStack)
@@ -80,6 +96,7 @@ internal sealed record ErrorDetail(
 }
 
 /// <summary>Which parked messages to handle; null parts mean all.</summary>
+/// <example>{"queue": "fraud-order-placed", "limit": 100}</example>
 internal record ErrorSelection
 {
     /// <summary>Name of the consumer's queue.</summary>
@@ -96,9 +113,11 @@ internal record ErrorSelection
 }
 
 /// <summary>Which parked messages to give up, and why.</summary>
+/// <example>{"queue": "fraud-order-placed", "reason": "Test orders from the staging shop."}</example>
 internal sealed record ErrorDiscard : ErrorSelection
 {
     /// <summary>For those who look later; must be given.</summary>
+    [Required]
     public string? Reason { get; init; }
 }
 

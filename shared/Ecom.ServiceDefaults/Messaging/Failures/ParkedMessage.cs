@@ -75,5 +75,6 @@ internal sealed record ParkedCount
     /// <summary>Full name of the exception.</summary>
     public required string Fault { get; init; }
 
+    /// <summary>The number of messages.</summary>
     public required long Messages { get; init; }
 }
