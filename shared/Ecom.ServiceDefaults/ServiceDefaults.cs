@@ -2,6 +2,7 @@ using Ecom.ServiceDefaults.Health;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Jobs;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.ServiceDefaults.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -38,7 +39,7 @@ public static class ServiceDefaults
         builder.AddApiKeys();
         builder.AddProblems();
         builder.AddHealth();
-        builder.Services.AddOpenApi();
+        builder.Services.AddApiReference(service);
         return builder;
     }
 

@@ -3,6 +3,7 @@ using Ecom.Fraud.Rings;
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
@@ -18,9 +19,10 @@ internal static class RingEndpoints
         var rings = app.MapGroup("/v1/rings").RequireScope(Scopes.Fraud);
         rings.MapGet("", GetRings)
             .WithName(nameof(GetRings))
-            .WithSummary("Rings with at least so many customers, by last growth; continue with after=next.");
+            .WithSummary("Rings with at least so many customers, by last growth.");
         rings.MapGet("/{ringId:guid}", GetRing)
             .WithName(nameof(GetRing))
+            .ProducesErrors(404)
             .WithSummary("A ring, or the one it was merged into: customers, their connections, growth, alerts.");
     }
 

@@ -4,6 +4,7 @@ using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Ecom.ServiceDefaults.Privacy;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Json;
@@ -20,13 +21,14 @@ internal static class ScreeningEndpoints
     {
         app.MapPost("/v1/assess", Assess)
             .WithName(nameof(Assess))
+            .WithParameter("strict", "Whether to reject unknown fields instead of listing them in `ignored`.")
             .WithSummary("Decides on a payment, once: repeated requests get the same decision.")
             .WithBodyLimit(LargestBody)
             .Accepts<AssessRequest>("application/json")
             .RequireScope(Scopes.Assess, Scopes.Fraud);
         app.MapGet("/v1/decisions/verification", GetVerification)
             .WithName(nameof(GetVerification))
-            .WithSummary("Repeats stored decisions and compares the bits; by payment id, continue with after=next.")
+            .WithSummary("Repeats stored decisions and compares the bits; by payment id.")
             .WithDescription("Payments are judged by the rules of their time; same is null if those rules are gone.")
             .RequireScope(Scopes.Fraud, Scopes.Ops);
     }

@@ -1,6 +1,7 @@
 using Ecom.Fraud.Storage;
 using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Keys;
+using Ecom.ServiceDefaults.OpenApi;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
@@ -12,6 +13,7 @@ internal static class DecisionEndpoints
     {
         app.MapGet("/v1/decisions/{paymentId}", GetDecision)
             .WithName(nameof(GetDecision))
+            .ProducesErrors(404)
             .WithSummary("The decision on a payment, with its features.")
             .RequireScope(Scopes.Fraud);
     }

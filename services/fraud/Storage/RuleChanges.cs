@@ -69,6 +69,7 @@ internal readonly record struct ChangeResult<T>(T? Changed, string? Refusal = nu
 /// <summary>A change of a rule or list.</summary>
 internal sealed record RuleChange
 {
+    /// <summary>The position in the change log.</summary>
     public required long Position { get; init; }
 
     /// <summary>The version that it is about; null for lists.</summary>
