@@ -24,7 +24,7 @@ internal static class Composition
         builder.AddPostgres(assembly);
         builder.AddRedis();
         builder.Services.AddOptions<FeatureStoreOptions>()
-            .BindConfiguration(FeatureStoreOptions.Section).ValidateDataAnnotations()
+            .BindSettings(FeatureStoreOptions.Section).ValidateDataAnnotations()
             .Validate(options => options.KeepsEveryWindow, "KeepEventDays must be 0 or at least 396.")
             .ValidateOnStart();
         builder.Services.ConfigureHttpJsonOptions(

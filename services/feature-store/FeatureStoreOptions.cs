@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Features;
+using Ecom.ServiceDefaults;
 
 namespace Ecom.FeatureStore;
 
@@ -11,7 +12,8 @@ internal sealed class FeatureStoreOptions
 
     /// <summary>Rows that one training set may ask for. Default 1,000,000.</summary>
     [Range(1, 10_000_000)]
-    public int TrainingRows { get; init; } = 1_000_000;
+    [FormerName("TrainingRows")]
+    public int MaxTrainingRows { get; init; } = 1_000_000;
 
     /// <summary>
     /// Days of event time that history is kept, in whole months; 0: for ever. Default 800: two years of an imported

@@ -32,7 +32,7 @@ internal static class Composition
         builder.AddServiceClient<LogLength>("Ingestion");
         builder.Services.AddOptions<FraudOptions>()
             // A setting that nobody reads is a rule that somebody believes in.
-            .BindConfiguration(FraudOptions.Section, binder => binder.ErrorOnUnknownConfiguration = true)
+            .BindSettings(FraudOptions.Section, binder => binder.ErrorOnUnknownConfiguration = true)
             .ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<IValidateOptions<FraudOptions>, FraudOptionsCheck>();
         builder.Services.ConfigureHttpJsonOptions(json =>

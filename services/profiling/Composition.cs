@@ -33,7 +33,7 @@ internal static class Composition
         builder.Services.AddHostedService<ModelSweep>();
         builder.AddServiceClient(NextProducts.Service);
         builder.Services.AddOptions<ProfilingOptions>()
-            .BindConfiguration(ProfilingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+            .BindSettings(ProfilingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
 
         builder.AddWebhooks(
             new WebhookFeed

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Webhooks;
 
 namespace Ecom.Profiling;
@@ -33,7 +34,8 @@ internal sealed class ProfilingOptions
 
     /// <summary>Audiences that are followed at once. Default 200.</summary>
     [Range(1, 10_000)]
-    public int MostAudiences { get; init; } = 200;
+    [FormerName("MostAudiences")]
+    public int MaxAudiences { get; init; } = 200;
 
     /// <summary>Where webhooks of audiences may lead.</summary>
     public WebhookOptions Webhooks { get; init; } = new();
@@ -63,9 +65,11 @@ internal sealed class ProfilingOptions
 
     /// <summary>Products in a set, both sides of a rule together. Default 10.</summary>
     [Range(2, 10)]
-    public int LongestItemSet { get; init; } = 10;
+    [FormerName("LongestItemSet")]
+    public int MaxItemSetSize { get; init; } = 10;
 
     /// <summary>Item sets beyond which a set must be in more baskets: nothing runs away. Default 200,000.</summary>
     [Range(1_000, 10_000_000)]
-    public int MostItemSets { get; init; } = 200_000;
+    [FormerName("MostItemSets")]
+    public int MaxItemSets { get; init; } = 200_000;
 }

@@ -36,7 +36,7 @@ internal static class Composition
         // An answer never blocks a thread: it may run where its request was read, without a change of threads.
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.UnsafePreferInlineScheduling = true);
         builder.Services.AddOptions<RecommendationOptions>()
-            .BindConfiguration(RecommendationOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+            .BindSettings(RecommendationOptions.Section).ValidateDataAnnotations().ValidateOnStart();
 
         AddAnswering(builder);
         AddFollowers(builder);

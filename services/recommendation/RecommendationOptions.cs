@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Recommendation.Storage;
+using Ecom.ServiceDefaults;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation;
@@ -21,7 +22,8 @@ internal sealed class RecommendationOptions
 
     /// <summary>Most products one answer may hold. Default 50.</summary>
     [Range(1, 200)]
-    public int LongestAnswer { get; init; } = 50;
+    [FormerName("LongestAnswer")]
+    public int MaxProductsPerResponse { get; init; } = 50;
 
     /// <summary>Products of the newest events that make a visitor's session. Default 20.</summary>
     [Range(1, 100)]
@@ -39,7 +41,8 @@ internal sealed class RecommendationOptions
 
     /// <summary>How long an answer waits for Redis before it comes from memory. Default 250 ms.</summary>
     [Range(typeof(TimeSpan), "00:00:00.01", "00:01:00")]
-    public TimeSpan RedisPatience { get; init; } = TimeSpan.FromMilliseconds(250);
+    [FormerName("RedisPatience")]
+    public TimeSpan RedisTimeout { get; init; } = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Days of events that make "popular", ending at the newest event. Default 28.</summary>
     [Range(1, 365)]
@@ -68,7 +71,8 @@ internal sealed class RecommendationOptions
     /// <summary>
     /// Whether products that the customer bought are left out. Default true; shops of consumables set false.
     /// </summary>
-    public bool LeaveOutBought { get; init; } = true;
+    [FormerName("LeaveOutBought")]
+    public bool ExcludeBought { get; init; } = true;
 
     /// <summary>What interests count in a visitor's history. Default: as the feature store tells training.</summary>
     [ValidateObjectMembers]
@@ -82,11 +86,13 @@ internal sealed class RecommendationOptions
     /// How long a cart or an order waits for the click that it may have overtaken. Default 10 seconds.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
-    public TimeSpan OutcomePatience { get; init; } = TimeSpan.FromSeconds(10);
+    [FormerName("OutcomePatience")]
+    public TimeSpan AttributionDelay { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>An answer that took longer inside the service counts as slow. Default 50 ms.</summary>
     [Range(typeof(TimeSpan), "00:00:00.001", "00:01:00")]
-    public TimeSpan SlowAnswer { get; init; } = TimeSpan.FromMilliseconds(50);
+    [FormerName("SlowAnswer")]
+    public TimeSpan SlowResponseThreshold { get; init; } = TimeSpan.FromMilliseconds(50);
 
     /// <summary>How long after the end of an hour its clicks have come in. Default 30 minutes.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
@@ -97,7 +103,8 @@ internal sealed class RecommendationOptions
     /// products an answer and 3 % clicks the rate's standard deviation is 4 % of it.
     /// </summary>
     [Range(1, 10_000_000)]
-    public int MeasuredAnswers { get; init; } = 2_000;
+    [FormerName("MeasuredAnswers")]
+    public int MinResponsesPerMeasurement { get; init; } = 2_000;
 
     /// <summary>
     /// Answers a second, on each replica, that are kept for a week with all their candidates: what rules are tried on.

@@ -23,7 +23,7 @@ internal static class Composition
         builder.AddMessaging(typeof(Composition).Assembly);
 
         builder.Services.AddOptions<TrainingOptions>()
-            .BindConfiguration(TrainingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+            .BindSettings(TrainingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddOptions<StorageOptions>()
             .BindConfiguration(StorageOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<RunStore>();

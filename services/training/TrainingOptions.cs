@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Ecom.ServiceDefaults;
 
 namespace Ecom.Training;
 
@@ -21,7 +22,8 @@ internal sealed class TrainingOptions
     /// each on a million interactions, and its champion may be another.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:01", "2.00:00:00")]
-    public TimeSpan RunLimit { get; init; } = TimeSpan.FromHours(4);
+    [FormerName("RunLimit")]
+    public TimeSpan RunTimeout { get; init; } = TimeSpan.FromHours(4);
 
     /// <summary>
     /// Memory that a training process may take, in MiB; a run that is predicted to need more is refused. What the
@@ -35,10 +37,11 @@ internal sealed class TrainingOptions
 
     /// <summary>Runs of different models that a replica works on at the same time. Default 2.</summary>
     [Range(1, 16)]
-    public int RunsAtOnce { get; init; } = 2;
+    [FormerName("RunsAtOnce")]
+    public int MaxConcurrentRuns { get; init; } = 2;
 
     /// <summary>As many of them as half the memory of the machine or container holds, and at least one.</summary>
-    public int RunsThatFit => (int)Math.Clamp(MachineMegabytes / 2 / MemoryLimitMegabytes, 1, RunsAtOnce);
+    public int RunsThatFit => (int)Math.Clamp(MachineMegabytes / 2 / MemoryLimitMegabytes, 1, MaxConcurrentRuns);
 
     /// <summary>
     /// Folder of libtorch's files, for the deep models. Default null: <c>torch</c> next to the program, else where the
@@ -87,7 +90,8 @@ internal sealed class TrainingOptions
 
     /// <summary>Time between looks for what is to be trained again. Default 5 minutes.</summary>
     [Range(typeof(TimeSpan), "00:00:00.050", "1.00:00:00")]
-    public TimeSpan RetrainCheck { get; init; } = TimeSpan.FromMinutes(5);
+    [FormerName("RetrainCheck")]
+    public TimeSpan RetrainCheckInterval { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
     /// Lowest acceptable live value by metric name (highest, for the metrics of <see cref="LowerIsBetter"/>).

@@ -7,8 +7,8 @@ internal sealed class AnswerMemory(EcomClientOptions settings, TimeProvider cloc
     private const int DefaultCount = 10;
 
     // Direct-mapped by the question; an entry never changes.
-    private readonly Entry?[] _last = new Entry?[settings.RememberedAnswers];
-    private readonly Entry?[] _recent = new Entry?[Math.Min(RecentAnswers, settings.RememberedAnswers)];
+    private readonly Entry?[] _last = new Entry?[settings.FallbackCacheSize];
+    private readonly Entry?[] _recent = new Entry?[Math.Min(RecentAnswers, settings.FallbackCacheSize)];
     private int _next = -1;
 
     public void Keep(string path, RecommendationQuestion question, Recommendations answer)
@@ -66,7 +66,7 @@ internal sealed class AnswerMemory(EcomClientOptions settings, TimeProvider cloc
             ? null
             : Of(question, Popular(), AnswerOrigin.Popular)
                 ?? Of(question, settings.FallbackProducts.Select(id => (id, (string?)null)), AnswerOrigin.Configured);
-        return answer ?? (settings.EmptyWhenAway ? Of(question, "none", [], AnswerOrigin.Nobody) : null);
+        return answer ?? (settings.ReturnEmptyWhenUnavailable ? Of(question, "none", [], AnswerOrigin.Nobody) : null);
     }
 
     private IEnumerable<(string Id, string? Name)> Popular() => _recent
@@ -116,7 +116,7 @@ internal sealed class AnswerMemory(EcomClientOptions settings, TimeProvider cloc
             Origin = origin,
         };
 
-    private bool IsFresh(Entry entry) => clock.GetElapsedTime(entry.At) < settings.RememberedFor;
+    private bool IsFresh(Entry entry) => clock.GetElapsedTime(entry.At) < settings.FallbackCacheDuration;
 
     private int PlaceOf(string path) =>
         (int)((uint)string.GetHashCode(path, StringComparison.Ordinal) % (uint)_last.Length);

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Http.Resilience;
 using Microsoft.Extensions.Options;
@@ -12,7 +13,11 @@ public static class EcomClientExtensions
     public const string PageClient = "Ecom.Recommendation";
 
     /// <summary>Name of the HttpClient of feedback and explanations.</summary>
-    public const string PatientClient = "Ecom.Recommendation.Patient";
+    public const string BackgroundClient = "Ecom.Recommendation.Patient";
+
+    /// <summary>Deprecated. Use <see cref="BackgroundClient"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public const string PatientClient = BackgroundClient;
 
     /// <summary>Name of the HttpClient that sends events.</summary>
     public const string EventClient = "Ecom.Ingestion";
@@ -44,7 +49,7 @@ public static class EcomClientExtensions
                 settings => !string.IsNullOrWhiteSpace(settings.ApiKey),
                 $"{nameof(EcomClientOptions.ApiKey)} is missing.")
             .Validate(
-                settings => settings is { Retries: >= 0 and <= 5, FailureRatio: > 0 and <= 1, RememberedAnswers: >= 0 }
+                settings => settings is { Retries: >= 0 and <= 5, FailureRatio: > 0 and <= 1, FallbackCacheSize: >= 0 }
                     && settings.AttemptTimeout > TimeSpan.Zero
                     && settings.FirstTimeout >= TimeSpan.Zero
                     && settings.TotalTimeout >= settings.AttemptTimeout,
@@ -58,7 +63,7 @@ public static class EcomClientExtensions
         pages.AddResilienceHandler(
             "page", (pipeline, context) => Build(pipeline, SettingsOf(context.ServiceProvider), first));
         pages.AddHttpMessageHandler(first.Watch);
-        Add(services, PatientClient, settings => settings.RecommendationAddress, settings => settings.PatientTimeout)
+        Add(services, BackgroundClient, options => options.RecommendationAddress, options => options.BackgroundTimeout)
             .AddResilienceHandler("patient", (pipeline, context) =>
                 BuildPatient(pipeline, SettingsOf(context.ServiceProvider)));
 
@@ -66,7 +71,7 @@ public static class EcomClientExtensions
         Add(services, EventClient, settings => settings.IngestionAddress, _ => TimeSpan.FromSeconds(30));
         services.AddSingleton(provider => new RecommendationClient(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(PageClient),
-            provider.GetRequiredService<IHttpClientFactory>().CreateClient(PatientClient),
+            provider.GetRequiredService<IHttpClientFactory>().CreateClient(BackgroundClient),
             SettingsOf(provider),
             provider.GetService<TimeProvider>()));
         AddPatient(services, PlannerClient, settings => settings.ForecastingAddress, http => new PlanningClient(http));
@@ -84,7 +89,7 @@ public static class EcomClientExtensions
         IServiceCollection services, string name, Func<EcomClientOptions, Uri?> address, Func<HttpClient, T> create)
         where T : class
     {
-        Add(services, name, address, settings => settings.PatientTimeout)
+        Add(services, name, address, settings => settings.BackgroundTimeout)
             .AddResilienceHandler("patient", (pipeline, context) =>
                 BuildPatient(pipeline, SettingsOf(context.ServiceProvider)));
         services.AddSingleton(provider => create(
@@ -141,9 +146,9 @@ public static class EcomClientExtensions
     private static void BuildPatient(
         ResiliencePipelineBuilder<HttpResponseMessage> pipeline, EcomClientOptions settings)
     {
-        pipeline.AddTimeout(settings.PatientTimeout);
+        pipeline.AddTimeout(settings.BackgroundTimeout);
         AddRetry(pipeline, 3, TimeSpan.FromMilliseconds(200));
-        pipeline.AddTimeout(settings.PatientTimeout / 2);
+        pipeline.AddTimeout(settings.BackgroundTimeout / 2);
     }
 
     // A service that says when to retry is not called before then.

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 
 namespace Ecom.Client;
@@ -57,16 +58,28 @@ public sealed class EcomClientOptions
     public TimeSpan BreakDuration { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long feedback and explanations may take, with retries. Default 10 seconds.</summary>
-    public TimeSpan PatientTimeout { get; set; } = TimeSpan.FromSeconds(10);
+    public TimeSpan BackgroundTimeout { get; set; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Deprecated. Use <see cref="BackgroundTimeout"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public TimeSpan PatientTimeout { get => BackgroundTimeout; set => BackgroundTimeout = value; }
 
     /// <summary>
     /// Answers kept in memory for the time when the platform is down, about 2 KB each. Default 2,048; 0 keeps none.
     /// </summary>
     [Range(0, 1_000_000)]
-    public int RememberedAnswers { get; set; } = 2_048;
+    public int FallbackCacheSize { get; set; } = 2_048;
+
+    /// <summary>Deprecated. Use <see cref="FallbackCacheSize"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public int RememberedAnswers { get => FallbackCacheSize; set => FallbackCacheSize = value; }
 
     /// <summary>Age at which a remembered answer is no longer given. Default one hour.</summary>
-    public TimeSpan RememberedFor { get; set; } = TimeSpan.FromHours(1);
+    public TimeSpan FallbackCacheDuration { get; set; } = TimeSpan.FromHours(1);
+
+    /// <summary>Deprecated. Use <see cref="FallbackCacheDuration"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public TimeSpan RememberedFor { get => FallbackCacheDuration; set => FallbackCacheDuration = value; }
 
     /// <summary>
     /// Products for a storefront that starts while the platform is down and so remembers nothing. Default none.
@@ -77,5 +90,9 @@ public sealed class EcomClientOptions
     /// Whether a question gets an answer without products, rather than an exception, when the platform is down and
     /// there is nothing else to answer with. Default false.
     /// </summary>
-    public bool EmptyWhenAway { get; set; }
+    public bool ReturnEmptyWhenUnavailable { get; set; }
+
+    /// <summary>Deprecated. Use <see cref="ReturnEmptyWhenUnavailable"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool EmptyWhenAway { get => ReturnEmptyWhenUnavailable; set => ReturnEmptyWhenUnavailable = value; }
 }

@@ -36,7 +36,7 @@ public sealed class EventBuffer : IAsyncDisposable
         Action<IReadOnlyList<ShopEvent>, EcomRequestException>? onFailure = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(batch, 1);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(batch, IngestionClient.MostEvents);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(batch, IngestionClient.MaxBatchSize);
         _client = client;
         _batch = batch;
         _longestWait = longestWait ?? TimeSpan.FromSeconds(1);

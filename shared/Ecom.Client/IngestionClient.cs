@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
@@ -19,7 +20,11 @@ namespace Ecom.Client;
 public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvider? clock = null)
 {
     /// <summary>Most events, or products, that the platform takes in one request.</summary>
-    public const int MostEvents = 500;
+    public const int MaxBatchSize = 500;
+
+    /// <summary>Deprecated. Use <see cref="MaxBatchSize"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public const int MostEvents = MaxBatchSize;
 
     // The platform takes 1 MB; the rest is room for the envelope around the events.
     private const int MostBytes = 1_000_000;
@@ -73,7 +78,7 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
         var bytes = 0;
         foreach (var item in items.Select(item => JsonSerializer.SerializeToUtf8Bytes(item, _json)))
         {
-            if (packed.Count == MostEvents || (packed.Count > 0 && bytes + item.Length + 1 > MostBytes))
+            if (packed.Count == MaxBatchSize || (packed.Count > 0 && bytes + item.Length + 1 > MostBytes))
             {
                 yield return Wrap(packed, arrayName);
                 packed.Clear();

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
@@ -40,10 +41,16 @@ public sealed partial class PlanningClient(HttpClient http)
             HttpMethod.Post, $"v1/reorder-proposals/{proposalId}/accept", new { quantity, expectedAt }, cancellation);
 
     /// <summary>Enters a promotion, past or planned, in place of the one that had this id.</summary>
-    public Task TellPromotionAsync(
+    public Task SetPromotionAsync(
         string promotionId, PlannedPromotion promotion, CancellationToken cancellation = default) =>
         _requests.SendAsync<JsonElement>(
             HttpMethod.Put, $"v1/promotions/{Uri.EscapeDataString(promotionId)}", promotion, cancellation);
+
+    /// <summary>Deprecated. Use <see cref="SetPromotionAsync"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Task TellPromotionAsync(
+        string promotionId, PlannedPromotion promotion, CancellationToken cancellation = default) =>
+        SetPromotionAsync(promotionId, promotion, cancellation);
 
     /// <summary>What another price, a promotion, stock or lead time would do. Changes nothing.</summary>
     public Task<WhatIfAnswer> AskWhatIfAsync(
@@ -51,10 +58,16 @@ public sealed partial class PlanningClient(HttpClient http)
         _requests.SendAsync<WhatIfAnswer>(HttpMethod.Post, Path(productId, "what-if"), change, cancellation);
 
     /// <summary>Adds an event, past or planned, in place of the one that had this id.</summary>
-    public Task<CalendarEvent> TellEventAsync(
+    public Task<CalendarEvent> SetEventAsync(
         string eventId, PlannedEvent planned, CancellationToken cancellation = default) =>
         _requests.SendAsync<CalendarEvent>(
             HttpMethod.Put, $"v1/events/{Uri.EscapeDataString(eventId)}", planned, cancellation);
+
+    /// <summary>Deprecated. Use <see cref="SetEventAsync"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Task<CalendarEvent> TellEventAsync(
+        string eventId, PlannedEvent planned, CancellationToken cancellation = default) =>
+        SetEventAsync(eventId, planned, cancellation);
 
     /// <summary>Events by their first day, page after page.</summary>
     /// <param name="from">Leaves out those that ended before; null for all.</param>
@@ -78,10 +91,11 @@ public sealed partial class PlanningClient(HttpClient http)
     public Task<BestPriceAnswer> GetBestPriceAsync(
         string productId, PriceLimits? limits = null, CancellationToken cancellation = default)
     {
+        // Every version of the service accepts these parameter names.
         var query = Query(
-            ("mostChange", limits?.MostChange),
-            ("leastMargin", limits?.LeastMargin),
-            ("mostUnits", limits?.MostUnits),
+            ("mostChange", limits?.MaxChange),
+            ("leastMargin", limits?.MinMargin),
+            ("mostUnits", limits?.MaxUnits),
             ("step", limits?.Step));
         return _requests.SendAsync<BestPriceAnswer>(
             HttpMethod.Get, Path(productId, $"best-price?{query}"), null, cancellation);

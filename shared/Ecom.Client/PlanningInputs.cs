@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Ecom.Client;
 
 /// <summary>Days on which the shop sells more or less than usual.</summary>
@@ -32,13 +34,25 @@ public sealed record PlannedPrice(DateOnly FirstDay, long Price);
 public sealed record PriceLimits
 {
     /// <summary>Share by which it may differ from today's; null is 0.2.</summary>
-    public double? MostChange { get; init; }
+    public double? MaxChange { get; init; }
+
+    /// <summary>Deprecated. Use <see cref="MaxChange"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public double? MostChange { get => MaxChange; init => MaxChange = value; }
 
     /// <summary>Share of the price that must be left after what the unit costs.</summary>
-    public double? LeastMargin { get; init; }
+    public double? MinMargin { get; init; }
+
+    /// <summary>Deprecated. Use <see cref="MinMargin"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public double? LeastMargin { get => MinMargin; init => MinMargin = value; }
 
     /// <summary>Units that may be sold over the days of the forecast.</summary>
-    public int? MostUnits { get; init; }
+    public int? MaxUnits { get; init; }
+
+    /// <summary>Deprecated. Use <see cref="MaxUnits"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public int? MostUnits { get => MaxUnits; init => MaxUnits = value; }
 
     /// <summary>Prices are multiples of it, minor units.</summary>
     public long? Step { get; init; }

@@ -48,7 +48,7 @@ public sealed class RecommendationClient
     /// <exception cref="EcomRequestException">
     /// The question is wrong (400), the key is (401, 403), the product is unknown (404); or the platform is down,
     /// nothing is remembered (status of the last answer, 0 without one) and <see
-    /// cref="EcomClientOptions.EmptyWhenAway"/> is not set.
+    /// cref="EcomClientOptions.ReturnEmptyWhenUnavailable"/> is not set.
     /// </exception>
     public async Task<Recommendations> GetAsync(
         RecommendationQuestion question, CancellationToken cancellation = default)

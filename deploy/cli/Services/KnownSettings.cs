@@ -69,10 +69,21 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         }
 
         var properties = type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-            .Where(property => property.CanWrite).ToDictionary(property => property.Name);
-        var name = Nearest(properties.Keys, path is [var stated, ..] ? stated : "");
-        return [name, .. Follow(properties[name].PropertyType, path is [] ? [] : path[1..])];
+            .Where(property => property.CanWrite)
+            .SelectMany(GetNames, (property, name) => (name, property)).ToDictionary();
+        var given = path is [var first, ..] ? first : "";
+        var nearest = Nearest(properties.Keys, given);
+
+        // A former name is accepted, but never suggested.
+        var correct = nearest.Equals(given, StringComparison.OrdinalIgnoreCase) ? nearest : properties[nearest].Name;
+        return [correct, .. Follow(properties[nearest].PropertyType, path is [] ? [] : path[1..])];
     }
+
+    // The attribute is found by its name, because the command does not reference the services' libraries.
+    private static IEnumerable<string> GetNames(PropertyInfo property) => property.CustomAttributes
+        .Where(attribute => attribute.AttributeType.Name == "FormerNameAttribute")
+        .Select(attribute => (string)attribute.ConstructorArguments[0].Value!)
+        .Prepend(property.Name);
 
     private static Type? ItemOf(Type type) =>
         type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable))

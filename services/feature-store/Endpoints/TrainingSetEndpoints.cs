@@ -42,7 +42,7 @@ internal static class TrainingSetEndpoints
             return EntityQuery.UnknownFeatures(unknown);
         }
 
-        if (CheckRows(asked, options.Value.TrainingRows) is { } problem)
+        if (CheckRows(asked, options.Value.MaxTrainingRows) is { } problem)
         {
             return problem;
         }

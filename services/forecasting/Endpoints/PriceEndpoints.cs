@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Demand;
@@ -39,9 +40,9 @@ internal static class PriceEndpoints
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/best-price", GetBestPrice)
             .WithName(nameof(GetBestPrice))
-            .WithSummary("The list price with the greatest expected margin, at most mostChange (default 0.2) away from "
-                + "today's, with at least leastMargin of the price left and at most mostUnits sold.")
-            .WithDescription("Of equally good prices, the one nearest to today's. Stock sets no limit: mostUnits does.")
+            .WithSummary("The list price with the greatest expected margin, at most maxChange (default 0.2) away from "
+                + "today's, with at least minMargin of the price left and at most maxUnits sold.")
+            .WithDescription("Of equally good prices, the one nearest to today's. Stock sets no limit: maxUnits does.")
             .RequireScope(Scopes.Read);
     }
 
@@ -182,15 +183,21 @@ internal static class PriceEndpoints
         SupplyStore supplies,
         IOptions<ForecastingOptions> options,
         CancellationToken cancellation,
-        double mostChange = 0.2,
-        double leastMargin = 0,
-        int? mostUnits = null,
-        long step = 1)
+        double? maxChange = null,
+        double? minMargin = null,
+        int? maxUnits = null,
+        long step = 1,
+        [Description("Deprecated. Use maxChange.")] double mostChange = 0.2,
+        [Description("Deprecated. Use minMargin.")] double leastMargin = 0,
+        [Description("Deprecated. Use maxUnits.")] int? mostUnits = null)
     {
-        if (mostChange is not (> 0 and <= 0.5) || leastMargin is not (>= 0 and < 1) || mostUnits < 1 || step < 1)
+        maxChange ??= mostChange;
+        minMargin ??= leastMargin;
+        maxUnits ??= mostUnits;
+        if (maxChange is not (> 0 and <= 0.5) || minMargin is not (>= 0 and < 1) || maxUnits < 1 || step < 1)
         {
             return Refused.Because(
-                "query", "mostChange over 0 to 0.5, leastMargin 0 to below 1, mostUnits and step at least 1.");
+                "query", "maxChange over 0 to 0.5, minMargin 0 to below 1, maxUnits and step at least 1.");
         }
 
         var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId);
@@ -212,7 +219,7 @@ internal static class PriceEndpoints
             new WhatIf(forecast!, known!, terms),
             forecast!,
             known!.Price!.Value,
-            new PriceLimits(mostChange, leastMargin, mostUnits, step));
+            new PriceLimits(maxChange.Value, minMargin.Value, maxUnits, step));
         return best is null
             ? TypedResults.Problem(
                 title: "No such price",

@@ -22,7 +22,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     public const string LastDay = "((available_until - interval '1 microsecond') at time zone @zone)::date";
 
     private const string IsNews =
-        "(excluded.told_stock is distinct from products.told_stock or @StockToldAt > products.told_at)";
+        "(excluded.told_stock is distinct from products.told_stock or @StockReportedAt > products.told_at)";
 
     // Versions may overtake each other. An unchanged price is left out of the history only if the version before it is
     // known, and a version that comes late still adds its price and stock.
@@ -64,10 +64,10 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
             insert into stock_levels (product_id, day, told_at, stock)
             select product_id, @Day, @ReportedAt, told_stock from sent where told_at = @ReportedAt
             union all
-            select @ProductId, @Day, @StockToldAt, @Stock
-            where not exists (select from sent) and @StockToldAt::timestamptz is not null
+            select @ProductId, @Day, @StockReportedAt, @Stock
+            where not exists (select from sent) and @StockReportedAt::timestamptz is not null
               and not exists (
-                  select from stock_levels where product_id = @ProductId and day = @Day and told_at = @StockToldAt)
+                  select from stock_levels where product_id = @ProductId and day = @Day and told_at = @StockReportedAt)
             on conflict (product_id, day) do update set told_at = excluded.told_at, stock = excluded.stock
             where stock_levels.told_at <= excluded.told_at
         ), back as (
@@ -102,7 +102,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     /// <returns>Whether it is now sold on other days, and so has to be forecast again.</returns>
     public async Task<bool> UpsertAsync(ProductChanged product, CancellationToken cancellation)
     {
-        var sentAt = product.StockToldAt ?? product.ChangedAt;
+        var sentAt = product.StockReportedAt ?? product.ChangedAt;
         return await database.ExecuteScalarAsync<bool>(
             Upsert,
             new
@@ -117,7 +117,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
                 product.AvailableFrom,
                 product.AvailableUntil,
                 product.Stock,
-                product.StockToldAt,
+                product.StockReportedAt,
                 ReportedAt = sentAt,
                 product.ChangedAt,
                 Day = shop.DayOf(sentAt),

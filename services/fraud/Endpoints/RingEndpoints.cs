@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Storage;
@@ -17,19 +18,25 @@ internal static class RingEndpoints
         var rings = app.MapGroup("/v1/rings").RequireScope(Scopes.Fraud);
         rings.MapGet("", GetRings)
             .WithName(nameof(GetRings))
-            .WithSummary("Rings with at least so many customers, by last growth; continue with after=next.");
+            .WithSummary("Rings with at least minCustomers (default 2), by last growth; continue with after=next.");
         rings.MapGet("/{ringId:guid}", GetRing)
             .WithName(nameof(GetRing))
             .WithSummary("A ring, or the one it was merged into: customers, their connections, growth, alerts.");
     }
 
     private static async Task<Results<Ok<Page<Ring>>, ValidationProblem>> GetRings(
-        RingReader rings, CancellationToken cancellation, int least = Smallest, long after = 0, int limit = 100)
+        RingReader rings,
+        CancellationToken cancellation,
+        int? minCustomers = null,
+        [Description("Deprecated. Use minCustomers.")] int least = Smallest,
+        long after = 0,
+        int limit = 100)
     {
         var problems = Page.Problems(after, limit);
-        if (least is < Smallest or > Largest)
+        if ((minCustomers ?? least) is < Smallest or > Largest)
         {
-            problems[nameof(least)] = [$"Must be between {Smallest} and {Largest}."];
+            problems[minCustomers is null ? nameof(least) : nameof(minCustomers)] =
+                [$"Must be between {Smallest} and {Largest}."];
         }
 
         if (problems.Count > 0)
@@ -37,7 +44,7 @@ internal static class RingEndpoints
             return TypedResults.ValidationProblem(problems);
         }
 
-        var found = await rings.ListAsync(least, after, limit, cancellation);
+        var found = await rings.ListAsync(minCustomers ?? least, after, limit, cancellation);
         return TypedResults.Ok(new Page<Ring> { Items = found, Next = found.Count > 0 ? found[^1].Position : after });
     }
 

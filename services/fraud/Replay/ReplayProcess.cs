@@ -6,6 +6,7 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
+using Ecom.ServiceDefaults;
 using Ecom.ServiceDefaults.Messaging;
 
 namespace Ecom.Fraud.Replay;
@@ -25,7 +26,7 @@ internal static class ReplayProcess
     public static async Task<int> RunAsync(string? modelFile)
     {
         var options = new ConfigurationBuilder().AddEnvironmentVariables().Build()
-            .GetSection(FraudOptions.Section).Get<FraudOptions>() ?? new FraudOptions();
+            .GetSettings<FraudOptions>(FraudOptions.Section).Get<FraudOptions>() ?? new FraudOptions();
         if (new FraudOptionsCheck().Validate(null, options) is { Failed: true } wrong)
         {
             await Console.Error.WriteLineAsync(wrong.FailureMessage);

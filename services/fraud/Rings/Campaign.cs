@@ -17,7 +17,7 @@ internal sealed record Campaign
         }
 
         var counted = RingFeatures.Counted(plan, options.Window);
-        return counted.Count < options.CampaignFrom
+        return counted.Count < options.MinCampaignCustomers
             ? null
             : new Campaign { RingId = id, Customers = [.. counted.Select(member => member.CustomerId)] };
     }

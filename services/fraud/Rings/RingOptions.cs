@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Features;
+using Ecom.ServiceDefaults;
 
 namespace Ecom.Fraud.Rings;
 
@@ -18,28 +19,33 @@ internal sealed class RingOptions
 
     /// <summary>A device with this many customers, as in a shop, ties no further one. 0: none. Default 50.</summary>
     [Range(0, 1_000)]
-    public int MostCustomersPerDevice { get; init; } = 50;
+    [FormerName("MostCustomersPerDevice")]
+    public int MaxCustomersPerDevice { get; init; } = 50;
 
     /// <summary>A card with this many customers ties no further one. 0: none. Default 50.</summary>
     [Range(0, 1_000)]
-    public int MostCustomersPerCard { get; init; } = 50;
+    [FormerName("MostCustomersPerCard")]
+    public int MaxCustomersPerCard { get; init; } = 50;
 
     /// <summary>
     /// An address with this many customers, as one of an office or a mobile network, ties no further one. 0: none.
     /// Default 20.
     /// </summary>
     [Range(0, 1_000)]
-    public int MostCustomersPerAddress { get; init; } = 20;
+    [FormerName("MostCustomersPerAddress")]
+    public int MaxCustomersPerAddress { get; init; } = 20;
 
     /// <summary>Rings that would have more customers together stay apart. Default 200.</summary>
     [Range(2, 1_000)]
-    public int MostCustomers { get; init; } = 200;
+    [FormerName("MostCustomers")]
+    public int MaxCustomers { get; init; } = 200;
 
     /// <summary>
     /// From this many customers on, what a ring's payments raise is one alert, the campaign's. Default 3.
     /// </summary>
     [Range(2, 1_000)]
-    public int CampaignFrom { get; init; } = 3;
+    [FormerName("CampaignFrom")]
+    public int MinCampaignCustomers { get; init; } = 3;
 
     /// <summary>
     /// A payment tried within this time of the campaign's last one joins its alert while that is open. Event time.
@@ -56,9 +62,9 @@ internal sealed class RingOptions
     /// <summary>How many customers what is of a kind ties.</summary>
     public int MostOf(EntityKind kind) => kind switch
     {
-        EntityKind.Device => MostCustomersPerDevice,
-        EntityKind.Card => MostCustomersPerCard,
-        EntityKind.Ip => MostCustomersPerAddress,
+        EntityKind.Device => MaxCustomersPerDevice,
+        EntityKind.Card => MaxCustomersPerCard,
+        EntityKind.Ip => MaxCustomersPerAddress,
         _ => 0,
     };
 }

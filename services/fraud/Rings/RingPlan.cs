@@ -65,7 +65,7 @@ internal sealed record RingPlan
                 .DistinctBy(Set.Of).Where(member => !united.ContainsKey(Set.Of(member)))
                 .ToDictionary(Set.Of, around.RingOf);
             var more = near.Values.Sum(set => set.Count);
-            if (more > 0 && count + more > options.MostCustomers)
+            if (more > 0 && count + more > options.MaxCustomers)
             {
                 continue;
             }

@@ -100,7 +100,7 @@ internal sealed record ModelDrift
     /// <param name="wasRaised">Whether the last check had an alarm, which ends only at half of the limit.</param>
     public ModelDrift WithAlarm(ModelOptions options, bool wasRaised) => this with
     {
-        Alarm = Payments >= options.LeastPayments && Score - Chance >= options.SuspendAt / (wasRaised ? 2 : 1)
+        Alarm = Payments >= options.MinDriftPayments && Score - Chance >= options.SuspendAt / (wasRaised ? 2 : 1)
             ? FormattableString.Invariant($"The scores of the newest {Payments} payments are spread differently than ")
                 + FormattableString.Invariant($"in training: stability index {Score:0.00}. Most changed: ")
                 + string.Join(", ", Features.Take(3).Select(feature => feature.Name)) + "."

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Ecom.ServiceDefaults;
 
 namespace Ecom.Fraud.Scoring;
 
@@ -13,7 +14,8 @@ internal sealed class ModelOptions
 
     /// <summary>With fewer payments since the model began nothing is said of drift. Default 1,000.</summary>
     [Range(50, 1_000_000)]
-    public int LeastPayments { get; init; } = 1_000;
+    [FormerName("LeastPayments")]
+    public int MinDriftPayments { get; init; } = 1_000;
 
     /// <summary>
     /// Population stability index of the scores, less what chance alone makes of a sample of the size, from which the
@@ -36,5 +38,6 @@ internal sealed class ModelOptions
 
     /// <summary>Payments of the model's last week that are judged by their labels at once. Default 100,000.</summary>
     [Range(100, 10_000_000)]
-    public int JudgedPayments { get; init; } = 100_000;
+    [FormerName("JudgedPayments")]
+    public int MaxEvaluatedPayments { get; init; } = 100_000;
 }

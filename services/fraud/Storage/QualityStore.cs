@@ -81,7 +81,7 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
 
         return await connection.QueryAsync<JudgedRow>(
             Sql,
-            new { from = from.UtcDateTime, to = to.UtcDateTime, limit = options.Value.Model.JudgedPayments },
+            new { from = from.UtcDateTime, to = to.UtcDateTime, limit = options.Value.Model.MaxEvaluatedPayments },
             cancellation);
     }
 

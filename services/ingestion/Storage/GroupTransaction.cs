@@ -163,7 +163,7 @@ internal sealed class GroupTransaction(
                 else if (versions[change.ProductId] is var version && version.EventId == change.EventId)
                 {
                     written[change.EventId] =
-                        change with { Version = version.Version, StockToldAt = version.StockToldAt };
+                        change with { Version = version.Version, StockReportedAt = version.StockReportedAt };
                 }
                 else
                 {

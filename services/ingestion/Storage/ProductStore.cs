@@ -116,7 +116,7 @@ internal static class ProductStore
                 Prices = products.Select(p => p.Price?.Amount).ToArray(),
                 Currencies = products.Select(p => p.Price?.Currency).ToArray(),
                 Stocks = products.Select(p => p.Stock).ToArray(),
-                StocksToldAt = products.Select(p => p.StockToldAt).ToArray(),
+                StocksToldAt = products.Select(p => p.StockReportedAt).ToArray(),
                 Actives = products.Select(p => p.Active).ToArray(),
                 ChangedAt = products.Select(p => p.ChangedAt).ToArray(),
                 Froms = products.Select(p => p.AvailableFrom).ToArray(),
@@ -142,5 +142,5 @@ internal sealed record ProductVersion
     public required Guid EventId { get; init; }
 
     /// <summary>When its stock was sent; null if that is unknown.</summary>
-    public required DateTimeOffset? StockToldAt { get; init; }
+    public required DateTimeOffset? StockReportedAt { get; init; }
 }

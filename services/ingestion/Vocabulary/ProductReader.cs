@@ -68,7 +68,7 @@ internal sealed class ProductReader(
             Price = _money.Price(fields, "price", changedAt),
             Cost = _money.Price(fields, "cost", changedAt),
             Stock = stock,
-            StockToldAt = stock is null ? null : changedAt,
+            StockReportedAt = stock is null ? null : changedAt,
             Active = fields.Flag("active") ?? true,
             AvailableFrom = from,
             AvailableUntil = until,

@@ -101,12 +101,12 @@ internal static class AudienceEndpoints
             CreatedBy = user.Identity?.Name ?? "",
             CreatedAt = now,
         };
-        if (!await store.TryAddAsync(audience, options.Value.MostAudiences, cancellation))
+        if (!await store.TryAddAsync(audience, options.Value.MaxAudiences, cancellation))
         {
             return TypedResults.Problem(
                 title: "Not saved",
                 detail: $"Another audience is called \"{audience.Name}\", or there are "
-                    + $"{options.Value.MostAudiences} already (Profiling:MostAudiences): rename it, or retire one.",
+                    + $"{options.Value.MaxAudiences} already (Profiling:MaxAudiences): rename it, or retire one.",
                 statusCode: StatusCodes.Status409Conflict);
         }
 

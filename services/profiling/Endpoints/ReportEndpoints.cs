@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Ecom.Profiling.Reports;
 using Ecom.Profiling.Storage;
 using Ecom.ServiceDefaults.Http;
@@ -70,15 +71,17 @@ internal static class ReportEndpoints
             ReportStore reports,
             CancellationToken cancellation,
             int days = 90,
-            int fewest = 20,
+            int? minCustomers = null,
+            [Description("Deprecated. Use minCustomers.")] int fewest = 20,
             string format = CsvFile.Json)
     {
-        if (days is < 1 or > MostDays || fewest < 1 || format is not (CsvFile.Json or CsvFile.Csv))
+        minCustomers ??= fewest;
+        if (days is < 1 or > MostDays || minCustomers < 1 || format is not (CsvFile.Json or CsvFile.Csv))
         {
-            return Refuse($"days 1 to {MostDays}; fewest at least 1; format json or csv.");
+            return Refuse($"days 1 to {MostDays}; minCustomers at least 1; format json or csv.");
         }
 
-        var rows = await reports.ReadSecondOrdersAsync(days, fewest, cancellation);
+        var rows = await reports.ReadSecondOrdersAsync(days, minCustomers.Value, cancellation);
         var all = rows.Single(row => row.ProductId is null);
         var products = SecondOrder.Compare(all, [.. rows.Where(row => row.ProductId is not null)]);
         return format == CsvFile.Json

@@ -103,8 +103,8 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
     {
         MinimumCount = least,
         MinimumConfidence = options.Value.MinimumConfidence,
-        MaximumLength = options.Value.LongestItemSet,
-        MaximumItemSets = options.Value.MostItemSets,
+        MaximumLength = options.Value.MaxItemSetSize,
+        MaximumItemSets = options.Value.MaxItemSets,
     };
 
     private int LeastOf(int baskets) => Math.Max(

@@ -41,7 +41,7 @@ internal static class EstimateEndpoints
         }
 
         var errors = new Dictionary<string, string[]>();
-        foreach (var (path, reasons) in question.Settings?.Check(options.Value.LongestAnswer) ?? [])
+        foreach (var (path, reasons) in question.Settings?.Check(options.Value.MaxProductsPerResponse) ?? [])
         {
             errors[$"settings.{path}"] = reasons;
         }

@@ -50,7 +50,7 @@ internal static partial class ExperimentEndpoints
         ExperimentPlan plan,
         CancellationToken cancellation)
     {
-        var errors = plan.Check(options.Value.LongestAnswer);
+        var errors = plan.Check(options.Value.MaxProductsPerResponse);
         if (!NameShape().IsMatch(name))
         {
             errors[nameof(name)] = ["1 to 60 lower-case letters, digits and hyphens, a letter first."];

@@ -59,7 +59,7 @@ internal static partial class PlacementEndpoints
         int? expectedVersion,
         CancellationToken cancellation)
     {
-        var errors = settings.Check(options.Value.LongestAnswer);
+        var errors = settings.Check(options.Value.MaxProductsPerResponse);
         if (!NameShape().IsMatch(name))
         {
             errors[nameof(name)] = ["1 to 24 lower-case letters, digits and hyphens, a letter first."];

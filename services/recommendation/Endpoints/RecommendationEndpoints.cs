@@ -71,7 +71,7 @@ internal static class RecommendationEndpoints
         RecommendationQuery query,
         IReadOnlyList<string> known)
     {
-        if (query.Check(settings.Now, options.Value.LongestAnswer, out var errors, recommendations.Knows)
+        if (query.Check(settings.Now, options.Value.MaxProductsPerResponse, out var errors, recommendations.Knows)
             is not { } request)
         {
             return TypedResults.ValidationProblem(errors!);
@@ -98,7 +98,7 @@ internal static class RecommendationEndpoints
         [AsParameters] RecommendationQuery query)
     {
         var asked = query with { ProductId = null };
-        if (asked.Check(settings.Now, options.Value.LongestAnswer, out var errors, recommendations.Knows)
+        if (asked.Check(settings.Now, options.Value.MaxProductsPerResponse, out var errors, recommendations.Knows)
             is not { } request)
         {
             return TypedResults.ValidationProblem(errors!);

@@ -33,7 +33,7 @@ internal sealed class OutcomeJob(
         var until = Hours.Of(clock.GetUtcNow() - options.Value.MeasureDelay);
         if (until > _measuredUntil)
         {
-            await metrics.MeasureAsync(until, options.Value.MeasuredAnswers, cancellation);
+            await metrics.MeasureAsync(until, options.Value.MinResponsesPerMeasurement, cancellation);
             await retention.PruneAsync(cancellation);
             await samples.PruneAsync(until - SampleStore.Kept, cancellation);
             _measuredUntil = until;

@@ -24,7 +24,7 @@ internal sealed class ListMaker(IOptions<RecommendationOptions> options)
                 .Where(one => one.Weight > 0)
                 .Reverse(),
         ];
-        IEnumerable<string> bought = options.Value.LeaveOutBought ? history.Bought : [];
+        IEnumerable<string> bought = options.Value.ExcludeBought ? history.Bought : [];
         var items = weighed.Length == 0
             ? []
             : model.Recommend(weighed, [.. bought.Concat(history.Hidden)], options.Value.ListLength, MostTouched);

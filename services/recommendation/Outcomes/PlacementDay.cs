@@ -27,7 +27,7 @@ internal sealed record PlacementDay
 
     public required long Degraded { get; init; }
 
-    /// <summary>Answers that took longer than <c>Recommendation:SlowAnswer</c>.</summary>
+    /// <summary>Answers that took longer than <c>Recommendation:SlowResponseThreshold</c>.</summary>
     public required long Slow { get; init; }
 
     /// <summary>Products of an answer that were clicked.</summary>

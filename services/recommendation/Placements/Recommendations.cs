@@ -34,7 +34,7 @@ internal sealed partial class Recommendations(
     private const float Unfitting = 1_000;
     private const float Seen = 100;
 
-    private readonly bool _leaveOutBought = options.Value.LeaveOutBought;
+    private readonly bool _leaveOutBought = options.Value.ExcludeBought;
 
     public async Task<Utf8Answer> AnswerAsync(RecommendationRequest request)
     {

@@ -105,7 +105,8 @@ internal sealed class AnswerStore(
                 Impressions = groups.Select(group => group.Sum(one => (long)one.Message.ProductIds.Count)).ToArray(),
                 Empty = groups.Select(group => group.LongCount(one => one.Message.ProductIds.Count == 0)).ToArray(),
                 Degraded = groups.Select(group => group.LongCount(one => one.Degraded)).ToArray(),
-                Slow = groups.Select(group => group.LongCount(one => one.Elapsed > options.Value.SlowAnswer)).ToArray(),
+                Slow = groups.Select(group =>
+                    group.LongCount(one => one.Elapsed > options.Value.SlowResponseThreshold)).ToArray(),
             },
             cancellation);
     }

@@ -11,7 +11,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
     private const string Between = ", ";
 
     private const string IsNews =
-        "(excluded.stock is distinct from products.stock or @StockToldAt > products.told_at)";
+        "(excluded.stock is distinct from products.stock or @StockReportedAt > products.told_at)";
 
     // Locked first, so that what orders took meanwhile is seen.
     private const string Upsert = $"""
@@ -20,10 +20,10 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             product_id, version, name, brand, category, price, currency, stock, active,
             available_from, available_until, attributes, told_at, left_over)
         values (@ProductId, @Version, @Name, @Brand, @Category, @Price, @Currency, @Stock, @Active,
-            @AvailableFrom, @AvailableUntil, @Attributes, coalesce(@StockToldAt, @ChangedAt),
+            @AvailableFrom, @AvailableUntil, @Attributes, coalesce(@StockReportedAt, @ChangedAt),
             @Stock - (
                 select coalesce(sum(units), 0)::int from sold_units
-                where product_id = @ProductId and placed_at > coalesce(@StockToldAt, @ChangedAt)))
+                where product_id = @ProductId and placed_at > coalesce(@StockReportedAt, @ChangedAt)))
         on conflict (product_id) do update
         set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
             price = excluded.price, currency = excluded.currency, stock = excluded.stock, active = excluded.active,
@@ -57,7 +57,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
                 product.Active,
                 product.AvailableFrom,
                 product.AvailableUntil,
-                product.StockToldAt,
+                product.StockReportedAt,
                 product.ChangedAt,
                 Attributes = (product.Attributes ?? new Dictionary<string, string>())
                     .SelectMany(one => Values(one.Value).Select(value => $"{one.Key}:{value}")).ToArray(),

@@ -172,7 +172,7 @@ internal sealed partial class ListStore(
         }
     }
 
-    private TimeSpan Patience => options.Value.RedisPatience;
+    private TimeSpan Patience => options.Value.RedisTimeout;
 
     private long PauseFromNow() => clock.GetTimestamp() + (long)(_pause.TotalSeconds * clock.TimestampFrequency);
 

@@ -105,7 +105,7 @@ internal sealed class OutcomeStore(
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         var waiting = await connection.QueryAsync<OutcomeEvent>(
-            Waiting, new { Patience = options.Value.OutcomePatience, AtOnce }, cancellation);
+            Waiting, new { Patience = options.Value.AttributionDelay, AtOnce }, cancellation);
         if (waiting.Count == 0)
         {
             return (0, []);

@@ -15,7 +15,7 @@ internal sealed partial class RetrainJob(
     IOptions<TrainingOptions> options,
     TimeProvider clock,
     Leases leases,
-    ILogger<RetrainJob> logger) : LeasedJob("retrain", options.Value.RetrainCheck, leases, logger)
+    ILogger<RetrainJob> logger) : LeasedJob("retrain", options.Value.RetrainCheckInterval, leases, logger)
 {
     protected override async Task RunAsync(CancellationToken cancellation)
     {

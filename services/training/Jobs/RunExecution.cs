@@ -87,7 +87,7 @@ internal sealed partial class RunExecution(
             return Failure(log, $"There is no trainer '{run.Trainer}' any more. Known: {TrainerCatalogue.Names}.");
         }
 
-        using var limit = new CancellationTokenSource(options.Value.RunLimit, clock);
+        using var limit = new CancellationTokenSource(options.Value.RunTimeout, clock);
         using var cancelled = new CancellationTokenSource();
         using var any = CancellationTokenSource.CreateLinkedTokenSource(lost, stopping, limit.Token, cancelled.Token);
         try
@@ -104,8 +104,8 @@ internal sealed partial class RunExecution(
         }
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {
-            return Failure(log, $"It took longer than {options.Value.RunLimit} and was killed. Train on less with "
-                + "historyDays, or raise Training:RunLimit.");
+            return Failure(log, $"It took longer than {options.Value.RunTimeout} and was killed. Train on less with "
+                + "historyDays, or raise Training:RunTimeout.");
         }
     }
 

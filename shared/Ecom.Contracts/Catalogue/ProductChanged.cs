@@ -34,7 +34,10 @@ public sealed record ProductChanged
     /// <summary>
     /// When the shop last sent the stock, UTC: a later time is news, even of the same number. Null if that is unknown.
     /// </summary>
-    public DateTimeOffset? StockToldAt { get; init; }
+    public DateTimeOffset? StockReportedAt { get; init; }
+
+    /// <summary>Deprecated. Use <see cref="StockReportedAt"/>, which has the same value.</summary>
+    public DateTimeOffset? StockToldAt { get => StockReportedAt; init => StockReportedAt ??= value; }
 
     /// <summary>False when the shop no longer sells it.</summary>
     public bool Active { get; init; } = true;

@@ -25,7 +25,7 @@ internal sealed partial class ConsumerWatch(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var patience = options.Value.ConsumerPatience;
+        var patience = options.Value.MissingConsumerTimeout;
         long? since = null;
         var outage = new Outage(clock);
         using var timer = new PeriodicTimer(patience / 6, clock);

@@ -31,7 +31,7 @@ public static class MessagingExtensions
             .ToArray();
 
         builder.Services.AddOptions<MessagingOptions>()
-            .BindConfiguration(MessagingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+            .BindSettings(MessagingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddOptions<MassTransitHostOptions>().Configure(host =>
         {
             host.WaitUntilStarted = false;
@@ -110,10 +110,11 @@ public static class MessagingExtensions
         var consumer = types.FirstOrDefault(type => QueueOf(type, identity) == name);
         var gathered = consumer?.GetCustomAttribute<GatheredAttribute>();
         var options = services.GetRequiredService<IOptions<MessagingOptions>>().Value;
-        endpoint.ConcurrentMessageLimit = gathered is null ? options.ConcurrentMessages : options.GatheredMessages;
+        endpoint.ConcurrentMessageLimit =
+            gathered is null ? options.ConcurrentMessages : options.ConcurrentBatchedMessages;
         endpoint.PrefetchCount = gathered is null
             ? options.Prefetch
-            : (ushort)Math.Max(options.GatheredMessages, options.Prefetch);
+            : (ushort)Math.Max(options.ConcurrentBatchedMessages, options.Prefetch);
         endpoint.UseMessageRetry(retry =>
         {
             retry.Ignore<UnusableMessageException>();

@@ -25,7 +25,8 @@ public sealed class MessagingOptions
     /// Messages handled at once on the queue of a consumer that gathers them into groups. Default 64.
     /// </summary>
     [Range(1, 1_000)]
-    public int GatheredMessages { get; init; } = 64;
+    [FormerName("GatheredMessages")]
+    public int ConcurrentBatchedMessages { get; init; } = 64;
 
     /// <summary>Messages fetched ahead on each queue. Default 16.</summary>
     [Range(1, 1_000)]
@@ -36,7 +37,8 @@ public sealed class MessagingOptions
     /// 30 seconds.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
-    public TimeSpan ConsumerPatience { get; init; } = TimeSpan.FromSeconds(30);
+    [FormerName("ConsumerPatience")]
+    public TimeSpan MissingConsumerTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
     /// Waits before each retry of a failed message in memory, where it holds a place among the prefetched ones.

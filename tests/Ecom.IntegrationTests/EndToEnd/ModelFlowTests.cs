@@ -82,7 +82,7 @@ public sealed class ModelFlowTests(Backends backends) : IClassFixture<Backends>,
             ["Storage:Path"] = Path.Combine(_storage, schema),
             ["Training:Threads"] = "1",
             ["Training:PollInterval"] = "00:00:00.2",
-            ["Recommendation:RedisPatience"] = "00:01:00",
+            ["Recommendation:RedisTimeout"] = "00:01:00",
         };
         foreach (var (key, address) in services)
         {

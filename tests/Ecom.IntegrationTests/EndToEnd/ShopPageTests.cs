@@ -104,7 +104,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
             ["ConnectionStrings:RabbitMq"] = _virtualHost.ToString(),
             ["Keys:Path"] = _keys.Path,
-            ["Recommendation:RedisPatience"] = "00:01:00",
+            ["Recommendation:RedisTimeout"] = "00:01:00",
         });
 
     private async Task ServePagesAsync(ServiceHost ingestion, ServiceHost recommendation)

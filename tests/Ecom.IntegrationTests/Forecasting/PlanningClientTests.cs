@@ -21,7 +21,7 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
         var read = new PlanningClient(shop.Service.CreateClient("read"));
 
         var best = await read.GetBestPriceAsync(
-            "tea", new PriceLimits { MostChange = 0.1, LeastMargin = 0.45, MostUnits = 1000, Step = 50 });
+            "tea", new PriceLimits { MaxChange = 0.1, MinMargin = 0.45, MaxUnits = 1000, Step = 50 });
         Assert.Equal((1000, 1100), (best.PriceToday, best.BestPrice));
         Assert.True(best.Changed.Units < best.Today.Units);
         Assert.InRange((await read.GetBestPriceAsync("tea")).BestPrice, 800, 1200);
@@ -48,7 +48,7 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
         await shop.StockAsync("tea", 5);
         using var line = new LossyLine();
         var services = new ServiceCollection().AddEcomClient(settings =>
-            (settings.ForecastingAddress, settings.ApiKey, settings.PatientTimeout) =
+            (settings.ForecastingAddress, settings.ApiKey, settings.BackgroundTimeout) =
                 (shop.Service.Address, ServiceHost.KeyOf("ops"), TimeSpan.FromMinutes(1)));
         services.AddHttpClient(EcomClientExtensions.PlannerClient).AddHttpMessageHandler(() => line);
         await using var provider = services.BuildServiceProvider();

@@ -30,7 +30,7 @@ public sealed class ProductHistoryTests(Backends backends) : IClassFixture<Backe
                         Version = version,
                         Price = RunningForecasting.Pence(price),
                         ChangedAt = at,
-                        StockToldAt = at,
+                        StockReportedAt = at,
                     },
                     default);
             }

@@ -40,7 +40,7 @@ public sealed class StockTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal([null, 17, 17], await ReadDaysAsync(shop));
 
         // A restocked product may have as many as before.
-        await shop.PublishAsync(shop.Product("tea", stock: 20) with { StockToldAt = sent.AddHours(2) });
+        await shop.PublishAsync(shop.Product("tea", stock: 20) with { StockReportedAt = sent.AddHours(2) });
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where stock = 20") == 1);
         Assert.Equal(20, await FollowAsync(shop));
         Assert.Equal([null, 20, 20], await ReadDaysAsync(shop));

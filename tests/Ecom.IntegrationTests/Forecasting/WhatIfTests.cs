@@ -137,6 +137,10 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         Assert.Equal(800, await BestAsync("mostChange=0.5&step=10"));
         Assert.Equal(900, await BestAsync("mostChange=0.1"));
         Assert.Equal(958, await BestAsync("mostUnits=100"));
+        Assert.Equal(900, await BestAsync("maxChange=0.1&mostChange=0.5"));
+        Assert.Equal(958, await BestAsync("maxUnits=100&mostUnits=10"));
+        Assert.Equal(1000, await BestAsync("leastMargin=0.3999"));
+        Assert.Equal(1000, await BestAsync("minMargin=0.3999&leastMargin=0.1"));
         using var none = await Shop.Service.CreateClient("read").GetAsync($"{Best}?mostUnits=10");
         Assert.Equal(HttpStatusCode.UnprocessableEntity, none.StatusCode);
 

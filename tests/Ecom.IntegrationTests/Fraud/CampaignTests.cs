@@ -190,7 +190,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
 
         var first = (await ListAsync("least=5")).Items.Single(listed => listed.RingId == alert.RingId);
         Assert.Equal((5, _now), (first.Customers, first.GrownAt));
-        foreach (var query in new[] { "least=6", $"least=5&after={first.Position}" })
+        foreach (var query in new[] { "least=6", "minCustomers=6&least=5", $"least=5&after={first.Position}" })
         {
             Assert.DoesNotContain((await ListAsync(query)).Items, listed => listed.RingId == alert.RingId);
         }
@@ -203,7 +203,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     [Fact]
     public async Task A_wrong_question_for_rings_is_explained()
     {
-        foreach (var wrong in new[] { "least=1", "least=1001", "limit=0", "after=-1" })
+        foreach (var wrong in new[] { "least=1", "least=1001", "minCustomers=1", "limit=0", "after=-1" })
         {
             Assert.Equal(HttpStatusCode.BadRequest, (await _client.GetAsync($"/v1/rings?{wrong}")).StatusCode);
         }

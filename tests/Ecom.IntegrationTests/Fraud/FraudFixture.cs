@@ -28,7 +28,7 @@ public class FraudFixture : IAsyncLifetime
 
     // Most tests are about alerts of single keys, which campaigns would gather.
     protected virtual Dictionary<string, string?> Settings { get; } =
-        new(StrictRules) { ["Fraud:Rings:CampaignFrom"] = "1000", ["Fraud:ImportPause"] = "00:00:00" };
+        new(StrictRules) { ["Fraud:Rings:MinCampaignCustomers"] = "1000", ["Fraud:ImportPause"] = "00:00:00" };
 
     /// <summary>The clock of both.</summary>
     protected virtual TimeProvider Clock => TimeProvider.System;

@@ -317,7 +317,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     private static void Add(WebApplicationBuilder builder)
     {
         builder.Configuration["Shop:BaseCurrency"] = "GBP";
-        builder.Configuration["Fraud:Rings:CampaignFrom"] = "2";
+        builder.Configuration["Fraud:Rings:MinCampaignCustomers"] = "2";
         builder.AddFraud();
     }
 

@@ -50,7 +50,7 @@ public sealed class ModelFixture : IAsyncLifetime
             ["Services:Training"] = _training.Urls.First(),
             ["Storage:Path"] = _storage,
             ["Fraud:Model:CheckInterval"] = "00:00:00.300",
-            ["Fraud:Model:LeastPayments"] = "50",
+            ["Fraud:Model:MinDriftPayments"] = "50",
             ["Fraud:Model:DriftPayments"] = "100",
             ["Fraud:LabelMaturity"] = "01:00:00",
         };

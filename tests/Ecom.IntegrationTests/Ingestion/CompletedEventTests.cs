@@ -160,7 +160,7 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
         async Task<DateTimeOffset?> StockTimeAfterAsync(string json)
         {
             Assert.Equal("accepted", Status(await PutAsync("restocked", json)));
-            return (await ProductAsync("restocked")).StockToldAt;
+            return (await ProductAsync("restocked")).StockReportedAt;
         }
 
         var first = await StockTimeAfterAsync(Mug);

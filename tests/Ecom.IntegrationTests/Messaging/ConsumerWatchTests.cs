@@ -12,7 +12,7 @@ public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backen
     {
         await using var service = await TrialService.StartAsync(backends, broker: null);
         await service.StopAsync();
-        service.ConsumerPatience = "00:00:02";
+        service.MissingConsumerTimeout = "00:00:02";
         await service.StartAsync();
         await service.PublishAsync("before");
         await Eventually.BeTrueAsync(async () => (await service.ReadEffectsAsync()).Length == 1);
@@ -33,7 +33,7 @@ public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backen
     {
         await using var service = await TrialService.StartAsync(backends, broker: null);
         await service.StopAsync();
-        service.ConsumerPatience = "00:00:02";
+        service.MissingConsumerTimeout = "00:00:02";
         await service.StartAsync();
         var released = new TaskCompletionSource();
         service.Script.Before = (_, _) => released.Task;

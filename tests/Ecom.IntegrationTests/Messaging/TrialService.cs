@@ -85,8 +85,8 @@ internal sealed class TrialService : IAsyncDisposable
 
     public Uri BrokerAddress => _broker;
 
-    /// <summary>Setting <c>Messaging:ConsumerPatience</c> of the next start; null is the default.</summary>
-    public string? ConsumerPatience { get; set; }
+    /// <summary>Setting <c>Messaging:MissingConsumerTimeout</c> of the next start; null is the default.</summary>
+    public string? MissingConsumerTimeout { get; set; }
 
     /// <summary>Ends all consumers behind the back of the service.</summary>
     /// <param name="patience">How long the messages under way have to end; null is without limit.</param>
@@ -134,9 +134,9 @@ internal sealed class TrialService : IAsyncDisposable
             ["ConnectionStrings:RabbitMq"] = _broker.ToString(),
             ["Messaging:RetryDelays:0"] = "00:00:00.010",
         };
-        if (ConsumerPatience is not null)
+        if (MissingConsumerTimeout is not null)
         {
-            configuration["Messaging:ConsumerPatience"] = ConsumerPatience;
+            configuration["Messaging:MissingConsumerTimeout"] = MissingConsumerTimeout;
         }
 
         foreach (var (position, delay) in _delays.Index())

@@ -66,7 +66,7 @@ public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backend
 
         await host.PublishAsync(Sale(3));
         await ShowsAsync("many");
-        await host.PublishAsync(Product("few", stock: 2) with { Version = 2, StockToldAt = day.AddMinutes(4) });
+        await host.PublishAsync(Product("few", stock: 2) with { Version = 2, StockReportedAt = day.AddMinutes(4) });
         await ShowsAsync("few", "many");
 
         OrderPlaced Sale(int minutes) => Order("ann", null, day.AddMinutes(minutes), ("few", 3));

@@ -22,7 +22,7 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
     {
         var clock = new SetClock(_hour.AddMinutes(10));
         await using var shop = await RecommendationHost.StartAsync(
-            backends, clock, ("Recommendation:MeasuredAnswers", "200"));
+            backends, clock, ("Recommendation:MinResponsesPerMeasurement", "200"));
         await using var second = await shop.StartReplicaAsync();
         var heard = new ConcurrentQueue<ModelOutcomesMeasured>();
         var bus = shop.Service.Services.GetRequiredService<IBusControl>();

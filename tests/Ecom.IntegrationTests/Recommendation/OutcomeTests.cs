@@ -134,7 +134,7 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
 
     // So patient that no order is counted before its click is there, however long the machine stands still.
     private Task<RecommendationHost> StartAsync() => RecommendationHost.StartAsync(
-        backends, new SetClock(_now), ("Recommendation:OutcomePatience", "00:10:00"));
+        backends, new SetClock(_now), ("Recommendation:AttributionDelay", "00:10:00"));
 
     // All events that may be outcomes have come, redelivered ones too; then the patience ends, and they are looked at.
     private static async Task CountedAsync(RecommendationHost shop, long events)

@@ -48,7 +48,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
             ["Recommendation:PopularInterval"] = "00:00:01",
             ["Recommendation:SegmentInterval"] = "00:00:01",
             ["Recommendation:ImportPause"] = "00:00:01",
-            ["Recommendation:RedisPatience"] = "00:01:00",
+            ["Recommendation:RedisTimeout"] = "00:01:00",
         };
         foreach (var (key, value) in settings)
         {

@@ -42,7 +42,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
             ["Services:Training"] = _models.Address,
             ["Storage:Path"] = _storage,
             ["Recommendation:PopularInterval"] = "00:00:01",
-            ["Recommendation:RedisPatience"] = "00:01:00",
+            ["Recommendation:RedisTimeout"] = "00:01:00",
         };
         _service = await StartServiceAsync();
     }

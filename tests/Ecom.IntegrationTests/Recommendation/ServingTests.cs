@@ -210,7 +210,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             backends,
             null,
             ("ConnectionStrings:Redis", redis.Configuration),
-            ("Recommendation:RedisPatience", "00:00:00.250"));
+            ("Recommendation:RedisTimeout", "00:00:00.250"));
         await host.SendCatalogueAsync([.. Enumerable.Range(1, 5).Select(number => Product($"p{number}"))]);
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("p1", 1)));
         await host.AskAsync("customerId=ann", answer => !answer.Products.Contains("p1"));
@@ -239,7 +239,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
             backends,
             null,
             ("ConnectionStrings:Redis", redis.Configuration),
-            ("Recommendation:RedisPatience", "00:00:00.250"));
+            ("Recommendation:RedisTimeout", "00:00:00.250"));
         await host.SendCatalogueAsync([.. Enumerable.Range(1, 5).Select(number => Product($"p{number}"))]);
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("p1", 1)));
         await host.AskAsync("customerId=ann", answer => !answer.Products.Contains("p1"));

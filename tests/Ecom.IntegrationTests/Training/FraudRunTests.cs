@@ -38,7 +38,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         await DecideAsync(Enumerable.Range(0, Days * ADay));
         await using var training = await StartAsync(
             ("Training:RetrainAtNewRows:fraud", "1"),
-            ("Training:RetrainCheck", "00:00:00.3"),
+            ("Training:RetrainCheckInterval", "00:00:00.3"),
             ("Training:RetrainPause", "00:00:00"));
 
         var version = await training.TrainAsync("fraud-trees", _options);

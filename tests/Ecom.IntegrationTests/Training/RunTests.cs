@@ -187,7 +187,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task A_run_that_takes_too_long_is_killed_and_says_so()
     {
-        await using var training = await TrainingFixture.StartAsync(backends, ("Training:RunLimit", "00:00:02"));
+        await using var training = await TrainingFixture.StartAsync(backends, ("Training:RunTimeout", "00:00:02"));
         training.Interactions = null;
         var run = await training.StartRunAsync("popularity");
         var ended = await training.WaitForAsync(run, "failed");
@@ -262,7 +262,10 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         string setting, string value, string reason)
     {
         await using var training = await TrainingFixture.StartAsync(
-            backends, (setting, value), ("Training:RetrainCheck", "00:00:00.5"), ("Training:RetrainPause", "00:00:00"));
+            backends,
+            (setting, value),
+            ("Training:RetrainCheckInterval", "00:00:00.5"),
+            ("Training:RetrainPause", "00:00:00"));
         await training.TrainAsync("popularity");
 
         var run = await Eventually.ReadAsync(
@@ -278,7 +281,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
         await using var training = await TrainingFixture.StartAsync(
             backends,
             ("Training:RetrainAtNewRows:recommendation", "1601"),
-            ("Training:RetrainCheck", "00:00:00.1"),
+            ("Training:RetrainCheckInterval", "00:00:00.1"),
             ("Training:RetrainPause", "00:00:00"));
         await training.TrainAsync("popularity");
 

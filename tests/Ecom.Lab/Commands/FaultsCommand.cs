@@ -19,7 +19,11 @@ internal static class FaultsCommand
         "--history", "Events of a shop's mix that the system holds first.", 0, least: 0, most: 10_000_000);
 
     private static readonly Option<int> _rate = Whole("--rate", "Events offered a second.", 800);
-    private static readonly Option<int> _most = Whole("--most-seconds", "The longest that a recovery may take.", 30);
+
+    private static readonly Option<int> _most = Whole(
+        "--max-seconds", "The longest that a recovery may take (deprecated name: --most-seconds).", 30,
+        "--most-seconds");
+
     private static readonly Option<int> _seed = Whole("--seed", "The same seed gives the same stream.", 1);
 
     private static readonly Option<string?> _only = new("--only")
@@ -100,9 +104,9 @@ internal static class FaultsCommand
         return result!.IsClean ? 0 : 1;
     }
 
-    private static Option<int> Whole(string name, string description, int value)
+    private static Option<int> Whole(string name, string description, int value, params string[] aliases)
     {
-        var option = new Option<int>(name)
+        var option = new Option<int>(name, aliases)
         {
             Description = $"{description} Default {value}.",
             DefaultValueFactory = _ => value,

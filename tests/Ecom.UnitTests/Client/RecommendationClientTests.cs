@@ -112,7 +112,7 @@ public sealed class RecommendationClientTests
         await using var throwing = Register(platform);
         await Assert.ThrowsAsync<EcomRequestException>(
             () => throwing.GetRequiredService<RecommendationClient>().GetAsync(question));
-        await using var provider = Register(platform, settings => settings.EmptyWhenAway = true);
+        await using var provider = Register(platform, settings => settings.ReturnEmptyWhenUnavailable = true);
 
         var answer = await provider.GetRequiredService<RecommendationClient>().GetAsync(question);
 
@@ -153,7 +153,7 @@ public sealed class RecommendationClientTests
         var clock = new FakeTimeProvider();
         using var platform = new Platform { Then = _ => Answer("a") };
         await using var provider = Register(
-            platform, settings => settings.RememberedFor = TimeSpan.FromMinutes(1), clock);
+            platform, settings => settings.FallbackCacheDuration = TimeSpan.FromMinutes(1), clock);
         var client = provider.GetRequiredService<RecommendationClient>();
         await client.GetAsync(_home);
         platform.Then = _ => Status(HttpStatusCode.ServiceUnavailable, retryAfter: 20);
@@ -206,7 +206,7 @@ public sealed class RecommendationClientTests
     public async Task What_a_visitor_hides_is_not_remembered_and_saying_it_is_tried_again()
     {
         using var platform = new Platform { Then = _ => Answer("a") };
-        await using var provider = Register(platform, settings => settings.RememberedAnswers = 1);
+        await using var provider = Register(platform, settings => settings.FallbackCacheSize = 1);
         var client = provider.GetRequiredService<RecommendationClient>();
         await client.GetAsync(_home with { Brands = ["Acme"] });
         platform.Then = asked => Status(asked == 2 ? HttpStatusCode.BadGateway : HttpStatusCode.NoContent);
@@ -274,7 +274,7 @@ public sealed class RecommendationClientTests
             settings.TotalTimeout = TimeSpan.FromSeconds(60);
             configure?.Invoke(settings);
         });
-        foreach (var name in new[] { EcomClientExtensions.PageClient, EcomClientExtensions.PatientClient })
+        foreach (var name in new[] { EcomClientExtensions.PageClient, EcomClientExtensions.BackgroundClient })
         {
             services.AddHttpClient(name).ConfigurePrimaryHttpMessageHandler(() => platform);
         }

@@ -5,6 +5,7 @@ using System.Text;
 using Ecom.Cli.Commands;
 using Ecom.Client;
 using Ecom.Lab.Commands;
+using Ecom.ServiceDefaults;
 
 namespace Ecom.UnitTests.Compatibility;
 
@@ -47,7 +48,8 @@ public sealed class ReleasedSurfaceTests
         where section is { IsLiteral: true }
         from property in type.GetProperties()
         where property.CanWrite
-        select $"{section.GetRawConstantValue()}:{property.Name}");
+        let name = property.GetCustomAttribute<FormerNameAttribute>()?.Name ?? property.Name
+        select $"{section.GetRawConstantValue()}:{name}");
 
     [Fact]
     public void Released_migrations_are_unchanged() => AssertIncludes("migrations.txt",

@@ -16,10 +16,10 @@ public sealed class RingTests
     {
         var options = new RingOptions
         {
-            MostCustomersPerDevice = mostPerLink,
-            MostCustomersPerCard = mostPerLink,
-            MostCustomersPerAddress = mostPerLink,
-            MostCustomers = most,
+            MaxCustomersPerDevice = mostPerLink,
+            MaxCustomersPerCard = mostPerLink,
+            MaxCustomersPerAddress = mostPerLink,
+            MaxCustomers = most,
         };
         var random = new Random(seed);
         var (rings, naive) = (new RingMemory(options), new NaiveRings(options));
@@ -69,7 +69,7 @@ public sealed class RingTests
     [Fact]
     public void What_many_share_ties_nobody_further_and_lets_go_of_nobody()
     {
-        var rings = new RingMemory(new RingOptions { MostCustomersPerAddress = 3 });
+        var rings = new RingMemory(new RingOptions { MaxCustomersPerAddress = 3 });
         rings.Add(Pay("p0", "c0", 0, ip: "office"));
         rings.Add(Pay("p1", "c1", 1, ip: "office"));
         rings.Add(Pay("p2", "c2", 2, "of-c2") with
@@ -152,7 +152,7 @@ public sealed class RingTests
         Assert.NotNull(RingPayment.Of(payment with { CustomerId = "c" }, options));
         Assert.Null(RingPayment.Of(payment with { CustomerId = "c", Source = new() }, options));
         Assert.Null(RingPayment.Of(
-            payment with { CustomerId = "c" }, new RingOptions { MostCustomersPerDevice = 0 }));
+            payment with { CustomerId = "c" }, new RingOptions { MaxCustomersPerDevice = 0 }));
     }
 
     [Fact]
@@ -206,7 +206,7 @@ public sealed class RingTests
                 var others = _seen.Count(tie => tie.Link == link && tie.Customer != customer);
                 var with = SetOf(customer, _binding.Append((link, customer)));
                 if (others < options.MostOf(link.Kind)
-                    && (with.Count <= options.MostCustomers || with.Count == SetOf(customer, _binding).Count))
+                    && (with.Count <= options.MaxCustomers || with.Count == SetOf(customer, _binding).Count))
                 {
                     _binding.Add((link, customer));
                 }
