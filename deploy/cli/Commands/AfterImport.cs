@@ -3,6 +3,7 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Training;
+using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Commands;
 

@@ -1,5 +1,8 @@
 using System.Globalization;
-using Ecom.Cli.Import;
+using Ecom.Import.Mappings;
+using Ecom.Import.Orders;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Commands;
 

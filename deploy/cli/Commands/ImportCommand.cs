@@ -3,7 +3,10 @@ using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Mappings;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
+using Ecom.Import.Tables;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
@@ -115,7 +118,7 @@ internal static class ImportCommand
         var files = parsed.GetRequiredValue(_files);
         var isDry = parsed.GetValue(_dryRun);
         var target = FindTarget(parsed, isDry);
-        var shop = await ShopSettings.FindAsync(target, IsHere(parsed), cancellation);
+        var shop = await ShopSettingsLookup.FindAsync(target, IsHere(parsed), cancellation);
         using var reader = new HistoryReader(ChoiceOf(parsed, shop), CanAsk ? Ask : null);
         var own = parsed.GetValue(_map) is { } map ? MappingFile.Load(map) : [];
         await Terminal.RunAsync("reading", report => Task.Run(
@@ -217,7 +220,8 @@ internal static class ImportCommand
     private static ShopImport Connect(IngestionTarget target, bool isHere)
     {
         var gateway = IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System);
-        return new ShopImport(gateway, TimeProvider.System, StateFolder, isHere ? FindKnownAsync : null);
+        return new ShopImport(gateway, TimeProvider.System, StateFolder, isHere ? FindKnownAsync : null,
+            onSent: history => SavedShop.Save(StateFolder, history));
     }
 
     private static async Task<IReadOnlySet<string>> FindKnownAsync(
@@ -263,7 +267,7 @@ internal static class ImportCommand
         {
             var target = IngestionTarget.Resolve(parsed.GetValue(url), parsed.GetValue(key), "importer");
             var import = Connect(target, isHere: false);
-            var shop = await ShopSettings.FindAsync(target, parsed.GetValue(url) is null, cancellation);
+            var shop = await ShopSettingsLookup.FindAsync(target, parsed.GetValue(url) is null, cancellation);
             var isJson = parsed.GetValue(json);
             var report = await TransferDisplay.RunAsync(isJson, progress => import.RunAsync(
                 [parsed.GetRequiredValue(file)], target.Address, shop, moveToPresent: false, progress, cancellation));

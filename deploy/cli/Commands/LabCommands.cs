@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Commands;
 

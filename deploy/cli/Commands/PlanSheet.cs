@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json.Nodes;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Commands;
 

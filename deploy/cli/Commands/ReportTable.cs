@@ -1,4 +1,4 @@
-using Ecom.Cli.Import;
+using Ecom.Import.Sending;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;

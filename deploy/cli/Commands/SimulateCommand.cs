@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ecom.Cli.Import;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 
 namespace Ecom.Cli.Commands;

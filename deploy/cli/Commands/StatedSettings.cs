@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Commands;
 

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Ecom.Cli.Infrastructure;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
-using Ecom.Cli.Import;
+using Ecom.Import.Sending;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 
 namespace Ecom.Cli.Demo;

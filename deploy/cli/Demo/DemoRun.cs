@@ -3,6 +3,7 @@ using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Training;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 
 namespace Ecom.Cli.Demo;
@@ -74,8 +75,10 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
 
             var target = IngestionTarget.Resolve(null, null, "importer");
             var gateway = IngestionGateway.Connect(target.Address, target.Key, clock);
-            var shop = await ShopSettings.FindAsync(target, isHere: true, cancellation);
-            return await new ShopImport(gateway, clock, ImportCommand.StateFolder).RunAsync(
+            var shop = await ShopSettingsLookup.FindAsync(target, isHere: true, cancellation);
+            var import = new ShopImport(gateway, clock, ImportCommand.StateFolder,
+                onSent: history => SavedShop.Save(ImportCommand.StateFolder, history));
+            return await import.RunAsync(
                 [file], target.Address, shop, moveToPresent: !options.KeepDates, progress, cancellation);
         });
 

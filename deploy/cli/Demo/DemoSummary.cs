@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Ecom.Cli.Import;
+using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Demo;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Reading;
 using Ecom.Simulator;
 
 namespace Ecom.Cli.Import;
@@ -11,6 +11,28 @@ internal static class SavedShop
 
     public static void Save(string folder, ImportedShop shop) =>
         ImportFiles.Replace(Path.Combine(folder, FileName), file => JsonSerializer.Serialize(file, shop));
+
+    /// <summary>Saves an imported shop, unless it lacks the products or customers that the simulator needs.</summary>
+    public static void Save(string folder, History history)
+    {
+        ShopProduct[] products =
+        [
+            .. history.Catalogue.ToShop().Select(product => new ShopProduct
+            {
+                ProductId = product.ProductId,
+                Name = product.Name,
+                Brand = product.Brand,
+                Category = product.Category,
+                Price = product.Price,
+                Popularity = product.Popularity,
+            }),
+        ];
+        var shop = new ImportedShop { Products = products, CustomerIds = history.People.Named };
+        if (shop.Products.Count > 0 && shop.CustomerIds.Count > 0)
+        {
+            Save(folder, shop);
+        }
+    }
 
     /// <returns>Null if none was loaded.</returns>
     public static ImportedShop? Load(string folder)

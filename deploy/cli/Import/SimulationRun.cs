@@ -1,5 +1,6 @@
 using System.Diagnostics;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Events;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 
 namespace Ecom.Cli.Import;

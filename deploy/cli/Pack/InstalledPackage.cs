@@ -1,6 +1,5 @@
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Pack;
 

@@ -37,8 +37,9 @@ internal sealed partial class ReachingTests
         var named = changed.Where(path => !_sources.ContainsKey(path) && LibraryOf(path) is null)
             .SelectMany(path => path.Split('/').Skip(path.Contains('/') ? 1 : 0)).ToHashSet();
 
-        // Some tests start the command as a process.
-        if (changed.Any(path => path.StartsWith("deploy/cli/", StringComparison.Ordinal)))
+        // Some tests start the command as a process, and the importer is part of it.
+        if (libraries.Contains("Ecom.Import")
+            || changed.Any(path => path.StartsWith("deploy/cli/", StringComparison.Ordinal)))
         {
             named.Add(Command);
         }

@@ -1,5 +1,4 @@
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Training;
 

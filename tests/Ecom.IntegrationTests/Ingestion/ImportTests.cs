@@ -1,4 +1,4 @@
-using Ecom.Cli.Import;
+using Ecom.Import.Sending;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;

@@ -2,6 +2,7 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Services;
 using Ecom.Cli.Training;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 using Ecom.Testing;
 using Xunit;

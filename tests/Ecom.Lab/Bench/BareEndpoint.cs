@@ -1,5 +1,4 @@
 using System.Net;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Bench;
 

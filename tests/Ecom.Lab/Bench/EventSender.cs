@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
 using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Bench;
 

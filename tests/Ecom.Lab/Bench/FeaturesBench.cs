@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Sending;
 
 namespace Ecom.Lab.Bench;
 

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Bench.Fraud;
 
 namespace Ecom.Lab.Bench;

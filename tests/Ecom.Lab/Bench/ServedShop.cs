@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 using Ecom.Cli.Commands;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Training;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 
 namespace Ecom.Lab.Bench;

@@ -3,6 +3,8 @@ using System.Security.Cryptography;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
+using Ecom.Import.Events;
+using Ecom.Import.Sending;
 using Ecom.Simulator;
 
 namespace Ecom.Lab.Bench;

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using Ecom.Algorithms.Numerics;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Customers;
 using Spectre.Console;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate.Fraud.Decisions;
 using Spectre.Console;
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Numerics;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
 

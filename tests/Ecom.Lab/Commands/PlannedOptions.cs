@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate.Forecast;
 
 namespace Ecom.Lab.Commands;

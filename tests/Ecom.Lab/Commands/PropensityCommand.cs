@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Ecom.Algorithms.Numerics;
 using Ecom.Algorithms.Trees;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Customers;
 using Spectre.Console;

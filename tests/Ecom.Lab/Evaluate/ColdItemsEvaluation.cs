@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 

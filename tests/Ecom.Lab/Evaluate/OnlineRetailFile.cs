@@ -1,6 +1,5 @@
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Mappings;
+using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 

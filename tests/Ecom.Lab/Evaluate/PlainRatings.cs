@@ -1,6 +1,5 @@
 using System.Globalization;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 

@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Recommendation;
 using Ecom.Algorithms.Recommendation.Tuning;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate;
 

@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Recommendation.Tuning;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate;
 

@@ -13,6 +13,7 @@ internal static class ReferenceTable
     private static readonly string[] _ofServices =
     [
         "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.Rules", "Ecom.ServiceDefaults", "Ecom.Client",
+        "Ecom.Import",
     ];
 
     private static readonly Dictionary<string, string[]> _allowed = new()
@@ -25,12 +26,13 @@ internal static class ReferenceTable
         ["Ecom.Rules"] = [],
         ["Ecom.ServiceDefaults"] = [],
         ["Ecom.Client"] = [],
+        ["Ecom.Import"] = [],
         ["Ecom.Simulator"] = ["Ecom.Client"],
-        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Simulator", "Ecom.Contracts"],
+        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Simulator", "Ecom.Contracts", "Ecom.Import"],
         ["Ecom.Lab"] =
         [
             "Ecom.Cli", "Ecom.Client", "Ecom.Simulator", "Ecom.Algorithms", "Ecom.Algorithms.Trees", "Ecom.Features",
-            "Ecom.Rules", "Ecom.Contracts",
+            "Ecom.Rules", "Ecom.Contracts", "Ecom.Import",
         ],
     };
 

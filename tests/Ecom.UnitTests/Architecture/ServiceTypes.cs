@@ -11,6 +11,7 @@ internal static class ServiceTypes
     private static readonly string[] _shared =
     [
         "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.ServiceDefaults", "Ecom.Client", "Ecom.Simulator",
+        "Ecom.Import",
     ];
 
     public static IReadOnlyList<Type> OfServices { get; } = [.. ReferenceTable.Services.SelectMany(Written)];

@@ -1,5 +1,4 @@
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Training;
 using static Ecom.UnitTests.Cli.ScriptedSystem;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Pack;
 using Microsoft.Extensions.Time.Testing;
 

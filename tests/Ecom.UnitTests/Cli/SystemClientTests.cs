@@ -1,5 +1,4 @@
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Verify;
 
 namespace Ecom.UnitTests.Cli;

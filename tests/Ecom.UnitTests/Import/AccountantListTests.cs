@@ -1,5 +1,6 @@
 using System.Text.Json;
-using Ecom.Cli.Import;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,4 +1,5 @@
-using Ecom.Cli.Import;
+using Ecom.Import.Events;
+using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 
@@ -38,7 +39,7 @@ public sealed class DiskSortTests
         PreparedEvent.Write(writer, history.Events.Single(item => item.Rows[0].Table == last.Number));
         disk.Position = 0;
 
-        Assert.Same(last, Ecom.Cli.Import.Record.Read(reader, history.Tables).Table);
+        Assert.Same(last, Ecom.Import.Mappings.Record.Read(reader, history.Tables).Table);
         Assert.Equal(last.Number, PreparedEvent.Read(reader).Rows[0].Table);
     }
 

@@ -1,6 +1,5 @@
 using Ecom.Cli.Commands;
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 

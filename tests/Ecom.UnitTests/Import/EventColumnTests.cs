@@ -1,5 +1,4 @@
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Mappings;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,5 +1,6 @@
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Events;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,4 +1,4 @@
-using Ecom.Cli.Import;
+using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,4 +1,4 @@
-using Ecom.Cli.Import;
+using Ecom.Import.Mappings;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
-using Ecom.Cli.Import;
+using Ecom.Import.Customers;
+using Ecom.Import.Mappings;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,5 +1,7 @@
 using System.Text.Json;
-using Ecom.Cli.Import;
+using Ecom.Import.Customers;
+using Ecom.Import.Mappings;
+using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 

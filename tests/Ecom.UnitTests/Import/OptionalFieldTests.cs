@@ -1,6 +1,9 @@
 using System.Text;
 using Ecom.Cli.Commands;
-using Ecom.Cli.Import;
+using Ecom.Import.Events;
+using Ecom.Import.Mappings;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 using Ecom.UnitTests.Ingestion;
 
 namespace Ecom.UnitTests.Import;

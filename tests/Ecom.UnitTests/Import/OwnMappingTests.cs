@@ -1,6 +1,7 @@
 using System.Text.Json;
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Mappings;
+using Ecom.Import.Orders;
+using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 

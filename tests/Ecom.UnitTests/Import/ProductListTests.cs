@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Cli.Import;
+using Ecom.Import.Mappings;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,5 +1,6 @@
 using Ecom.Cli.Commands;
-using Ecom.Cli.Import;
+using Ecom.Import.Mappings;
+using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 

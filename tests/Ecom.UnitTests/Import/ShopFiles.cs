@@ -1,6 +1,8 @@
 using System.Text;
 using System.Text.Json;
-using Ecom.Cli.Import;
+using Ecom.Import.Mappings;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 

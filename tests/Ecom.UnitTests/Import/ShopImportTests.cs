@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Sending;
 using Ecom.Testing;
 using Microsoft.Extensions.Time.Testing;
 
@@ -25,7 +25,7 @@ public sealed class ShopImportTests : IDisposable
     private Task<ImportReport> ImportAsync(string file, bool moveToPresent = false) =>
         new ShopImport(
             new IngestionGateway(new HttpClient(_server) { BaseAddress = _address }, TimeProvider.System),
-            new FakeTimeProvider(ShopFiles.Now), States)
+            new FakeTimeProvider(ShopFiles.Now), States, onSent: history => SavedShop.Save(States, history))
             .RunAsync([file], _address, new ShopSettings("GBP", "UTC"), moveToPresent,
                 (_, sent, _) => _server.Recorded = sent, default);
 

@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text;
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Tables;
+using Ecom.Import.Mappings;
+using Ecom.Import.Tables;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Events;
+using Ecom.Import.Sending;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Ecom.UnitTests.Import;

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text;
-using Ecom.Cli.Import;
-using Ecom.Cli.Infrastructure;
+using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,4 +1,4 @@
-using Ecom.Cli.Import;
+using Ecom.Import.Reading;
 using Ecom.ServiceDefaults.Http;
 
 namespace Ecom.UnitTests.ServiceDefaults;

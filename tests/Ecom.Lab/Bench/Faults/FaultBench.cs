@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Ecom.Cli.Demo;
-using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Bench.Faults;

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Ecom.Cli.Import;
+using Ecom.Import.Sending;
 
 namespace Ecom.Lab.Bench.Faults;
 

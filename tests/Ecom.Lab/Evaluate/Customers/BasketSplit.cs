@@ -1,6 +1,5 @@
 using System.Globalization;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate.Customers;
 

@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Classification;
 using Ecom.Algorithms.Customers;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate.Customers;
 

@@ -1,7 +1,6 @@
 using Ecom.Algorithms.Classification;
 using Ecom.Algorithms.Customers;
 using Ecom.Algorithms.Trees;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate.Customers;
 

@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Segmentation;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate.Customers;
 

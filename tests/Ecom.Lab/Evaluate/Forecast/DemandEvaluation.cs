@@ -1,5 +1,3 @@
-using Ecom.Cli.Infrastructure;
-
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>

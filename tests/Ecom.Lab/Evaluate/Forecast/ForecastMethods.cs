@@ -1,5 +1,3 @@
-using Ecom.Cli.Infrastructure;
-
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>Which methods forecast a file of series, and how fast they are.</summary>

@@ -1,5 +1,3 @@
-using Ecom.Cli.Infrastructure;
-
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>A series with what was planned for each of its periods.</summary>

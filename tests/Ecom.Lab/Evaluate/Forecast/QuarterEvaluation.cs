@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Inventory;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

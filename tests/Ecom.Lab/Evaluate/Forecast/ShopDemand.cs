@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 using Ecom.Simulator;
 
 namespace Ecom.Lab.Evaluate.Forecast;

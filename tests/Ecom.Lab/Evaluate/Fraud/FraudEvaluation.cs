@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Fraud;
-using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 

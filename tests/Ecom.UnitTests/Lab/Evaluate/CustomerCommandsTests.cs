@@ -3,7 +3,6 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Commands;
 using Ecom.Lab.Evaluate.Customers;
 

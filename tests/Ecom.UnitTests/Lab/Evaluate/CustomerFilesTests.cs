@@ -1,4 +1,3 @@
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate.Customers;
 
 namespace Ecom.UnitTests.Lab.Evaluate;

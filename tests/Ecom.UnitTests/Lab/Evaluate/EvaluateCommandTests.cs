@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Commands;
 
 namespace Ecom.UnitTests.Lab.Evaluate;

@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Recommendation;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Fraud;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Commands;
 
 namespace Ecom.UnitTests.Lab.Evaluate;

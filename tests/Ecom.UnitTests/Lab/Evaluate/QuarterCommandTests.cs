@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Commands;
 
 namespace Ecom.UnitTests.Lab.Evaluate;

@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Recommendation.Tuning;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 
 namespace Ecom.UnitTests.Lab.Evaluate;

@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text;
 using Ecom.Algorithms.Recommendation.Tuning;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Training.Trainers;
 

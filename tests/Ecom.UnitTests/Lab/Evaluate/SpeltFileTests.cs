@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Text;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Customers;
 using Ecom.Lab.Evaluate.Forecast;

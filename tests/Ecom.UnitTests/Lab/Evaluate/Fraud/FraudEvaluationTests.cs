@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Fraud;
-using Ecom.Cli.Infrastructure;
 using Ecom.Lab.Evaluate.Fraud;
 
 namespace Ecom.UnitTests.Lab.Evaluate.Fraud;

@@ -1,5 +1,3 @@
-using Ecom.Cli.Infrastructure;
-
 namespace Ecom.UnitTests.Lab.Evaluate.Fraud;
 
 public sealed class TransactionFileTests

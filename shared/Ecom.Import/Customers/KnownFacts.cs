@@ -1,0 +1,77 @@
+using Ecom.Import.Events;
+using Ecom.Import.Mappings;
+using Ecom.Import.Products;
+using Ecom.Import.Reading;
+
+namespace Ecom.Import.Customers;
+
+/// <summary>What the files tell of customers, gathered until all are read.</summary>
+public sealed class KnownFacts : IDisposable
+{
+    private const int MostFactsInMemory = 100_000;
+
+    // What alone is worth telling; a country stands in the order already.
+    private static readonly string[] _telling =
+        [Targets.Email, "phone", "marketing", "gender", "birthday", "registered"];
+
+    private static readonly string[] _places = [Targets.Country, "region", "city"];
+
+    private readonly DiskSort<PersonFacts> _facts =
+        new(PersonFacts.Compare, PersonFacts.Write, PersonFacts.Read, MostFactsInMemory);
+
+    /// <summary>Remembers what some rows say of a customer.</summary>
+    public void Learn(string? id, IReadOnlyList<Record> rows, DateTimeOffset at)
+    {
+        var fields = rows[0].Table.Fields;
+        if (id is null || !fields.Any(field => IsTelling(field) && rows.First(field) is not null))
+        {
+            return;
+        }
+
+        var stated = fields.Where(field => IsTelling(field) || _places.Contains(field))
+            .Select(field => (Field: field, Value: ValueOf(rows, field)))
+            .Where(fact => fact.Value is not null)
+            .ToDictionary(fact => fact.Field, fact => fact.Value!);
+        var table = rows[0].Table;
+        var isUnsubscribed = rows[0].Kind == RecordKind.Customers && stated.GetValueOrDefault("marketing") == "no";
+        _facts.Add(new PersonFacts(id, at, table.Mapping.Source ?? table.Mapping.Name, stated)
+        {
+            UnsubscribedAt = isUnsubscribed ? table.Table.ModifiedAt : default,
+        });
+    }
+
+    /// <summary>One event for each customer of whom something is known: the newest that was given.</summary>
+    /// <param name="json">Writes events.</param>
+    /// <param name="otherwise">Time of what has none.</param>
+    public IEnumerable<PreparedEvent> Describe(EventJson json, DateTimeOffset otherwise)
+    {
+        PersonFacts? known = null;
+        foreach (var facts in _facts.Sorted())
+        {
+            if (known is not null && known.Id != facts.Id)
+            {
+                yield return known.ToEvent(json, otherwise);
+                known = null;
+            }
+
+            known = known is null ? facts : known.With(facts);
+        }
+
+        if (known is not null)
+        {
+            yield return known.ToEvent(json, otherwise);
+        }
+    }
+
+    public void Dispose() => _facts.Dispose();
+
+    private static bool IsTelling(string field) =>
+        _telling.Contains(field) || field.StartsWith(Targets.Trait, StringComparison.Ordinal);
+
+    private static string? ValueOf(IReadOnlyList<Record> rows, string field) => field switch
+    {
+        "registered" => rows.Time(field, new Faults())?.ToString("O"),
+        "marketing" => rows.With(field)?.Flag(field) switch { true => "yes", false => "no", null => null },
+        _ => rows.First(field),
+    };
+}

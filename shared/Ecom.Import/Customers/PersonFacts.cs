@@ -1,0 +1,121 @@
+using System.Text;
+using System.Text.Json;
+using Ecom.Import.Events;
+using Ecom.Import.Mappings;
+
+namespace Ecom.Import.Customers;
+
+/// <summary>What a row says of a customer.</summary>
+/// <param name="Id">The customer.</param>
+/// <param name="At">When it was so; the smallest time if the file does not say.</param>
+/// <param name="Source">Begins the id of the event.</param>
+/// <param name="Fields">Values by field.</param>
+public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Dictionary<string, string> Fields)
+{
+    /// <summary>
+    /// The date of a customer list that shows no marketing consent, or the default value. A list shows the state at its
+    /// export, which is later than any time in its rows.
+    /// </summary>
+    public DateTimeOffset UnsubscribedAt { get; init; }
+
+    /// <summary>Orders facts by customer and time.</summary>
+    public static int Compare(PersonFacts one, PersonFacts other)
+    {
+        var order = string.CompareOrdinal(one.Id, other.Id);
+        return order != 0 ? order : one.At.CompareTo(other.At);
+    }
+
+    public static void Write(BinaryWriter to, PersonFacts facts)
+    {
+        to.Write(facts.Id);
+        to.Write(facts.At.UtcTicks);
+        to.Write(facts.Source);
+        to.Write(facts.Fields.Count);
+        foreach (var (field, value) in facts.Fields)
+        {
+            to.Write(field);
+            to.Write(value);
+        }
+
+        to.Write(facts.UnsubscribedAt.UtcTicks);
+    }
+
+    public static PersonFacts Read(BinaryReader from)
+    {
+        var (id, at, source) = (from.ReadString(), from.ReadInt64(), from.ReadString());
+        var fields = new Dictionary<string, string>();
+        for (var left = from.ReadInt32(); left > 0; left--)
+        {
+            fields.Add(from.ReadString(), from.ReadString());
+        }
+
+        return new PersonFacts(id, new DateTimeOffset(at, TimeSpan.Zero), source, fields)
+        {
+            UnsubscribedAt = new DateTimeOffset(from.ReadInt64(), TimeSpan.Zero),
+        };
+    }
+
+    /// <summary>These facts and newer ones, which win.</summary>
+    public PersonFacts With(PersonFacts newer)
+    {
+        var merged = new Dictionary<string, string>(Fields);
+        foreach (var (field, value) in newer.Fields)
+        {
+            merged[field] = value;
+        }
+
+        var isSuperseded = newer.At > UnsubscribedAt && newer.Fields.ContainsKey("marketing");
+        var unsubscribed = isSuperseded || newer.UnsubscribedAt > UnsubscribedAt ? newer : this;
+        if (unsubscribed.UnsubscribedAt != default)
+        {
+            merged["marketing"] = "no";
+        }
+
+        return newer with { Fields = merged, UnsubscribedAt = unsubscribed.UnsubscribedAt };
+    }
+
+    /// <summary>An identify event.</summary>
+    public PreparedEvent ToEvent(EventJson json, DateTimeOffset otherwise)
+    {
+        var lines = Fields.OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");
+        if (Fields.GetValueOrDefault("marketing") == "no")
+        {
+            // Otherwise a second withdrawal, after a grant, would be dropped as a duplicate of the first.
+            lines = lines.Append($"{At.UtcTicks} {UnsubscribedAt.UtcTicks}");
+        }
+
+        var content = EventJson.HashOf(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
+        return json.Write("identify", $"{Source}-{Id}-{content:x16}", At == default ? otherwise : At,
+            new Actor { Customer = Id }, Write);
+    }
+
+    private void Write(Utf8JsonWriter json)
+    {
+        foreach (var (field, value) in Fields)
+        {
+            switch (field)
+            {
+                case "marketing":
+                    json.WriteStartArray("consents");
+                    json.WriteStartObject();
+                    json.WriteString("purpose", field);
+                    json.WriteBoolean("granted", value == "yes");
+                    if (UnsubscribedAt != default)
+                    {
+                        json.WriteString("at", UnsubscribedAt);
+                    }
+
+                    json.WriteEndObject();
+                    json.WriteEndArray();
+                    break;
+                case "registered":
+                    json.WriteString("createdAt", value);
+                    break;
+                default:
+                    json.WriteString(field.StartsWith(Targets.Trait, StringComparison.Ordinal)
+                        ? field[Targets.Trait.Length..] : field, value);
+                    break;
+            }
+        }
+    }
+}

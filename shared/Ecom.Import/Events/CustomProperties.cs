@@ -1,0 +1,47 @@
+using System.Text.Json;
+using Ecom.Import.Mappings;
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Events;
+
+/// <summary>What a row says of a custom event besides its fields.</summary>
+public static class CustomProperties
+{
+    // A field that is stated is written under this name, and takes precedence.
+    private static readonly Dictionary<string, string> _fields = new(StringComparer.Ordinal)
+    {
+        ["product_id"] = Targets.Product,
+        ["category"] = "category",
+        ["query"] = "query",
+        ["path"] = "path",
+        ["recommendation_id"] = "recommendation",
+        ["quantity"] = Targets.Quantity,
+        ["price"] = Targets.Price,
+        ["currency"] = Targets.Price,
+        ["rating"] = "rating",
+        ["position"] = "position",
+    };
+
+    /// <summary>Writes the members of its JSON object.</summary>
+    public static void Write(Utf8JsonWriter to, Record row, Faults faults)
+    {
+        if (row[Targets.Properties] is not { } text)
+        {
+            return;
+        }
+
+        if (JsonTable.TryParse(WholeLetters.OfJson(text)) is not { ValueKind: JsonValueKind.Object } stated)
+        {
+            faults.Add(row, "the properties are not a JSON object");
+            return;
+        }
+
+        foreach (var member in stated.EnumerateObject())
+        {
+            if (!_fields.TryGetValue(member.Name, out var field) || row[field] is null)
+            {
+                member.WriteTo(to);
+            }
+        }
+    }
+}

@@ -1,0 +1,124 @@
+using System.Buffers;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Ecom.Import.Mappings;
+
+namespace Ecom.Import.Events;
+
+/// <summary>Who did something, and with what.</summary>
+public sealed record Actor
+{
+    /// <summary>Id of a known customer; null if nobody is known.</summary>
+    public string? Customer { get; init; }
+
+    /// <summary>Id of a browser or of a guest.</summary>
+    public string? Visitor { get; init; }
+
+    public string? Session { get; init; }
+
+    public string? Device { get; init; }
+
+    public string? Ip { get; init; }
+
+    /// <summary>The campaign and page of the visit.</summary>
+    public IReadOnlyList<ContextValue> Context { get; init; } = [];
+}
+
+/// <summary>Writes events in the form that ingestion reads.</summary>
+/// <param name="shift">Added to every time.</param>
+public sealed class EventJson(TimeSpan shift)
+{
+    private const int LongestId = 100;
+    private readonly ArrayBufferWriter<byte> _buffer = new(1 << 16);
+
+    /// <summary>Added to every time.</summary>
+    public TimeSpan Shift => shift;
+
+    /// <param name="name">Name of the event; "page" or "identify" for these.</param>
+    /// <param name="id">Its message id, the same in every import of the file.</param>
+    /// <param name="at">When it happened.</param>
+    /// <param name="actor">Whose event it is.</param>
+    /// <param name="write">Writes the members of its properties or traits.</param>
+    /// <param name="writeOptional">
+    /// Writes further members that the content hash leaves out, so that it matches the hashes of earlier imports.
+    /// </param>
+    public PreparedEvent Write(string name, string id, DateTimeOffset at, Actor actor, Action<Utf8JsonWriter> write,
+        Action<Utf8JsonWriter>? writeOptional = null)
+    {
+        id = MessageId(id);
+        _buffer.ResetWrittenCount();
+        int begin, end;
+        using (var json = new Utf8JsonWriter(_buffer))
+        {
+            json.WriteStartObject();
+            json.WriteString("type", name is "page" or "identify" ? name : "track");
+            if (name is not ("page" or "identify"))
+            {
+                json.WriteString("event", name);
+            }
+
+            json.WriteString("messageId", id);
+            Write(json, "userId", actor.Customer);
+            Write(json, "anonymousId", actor.Visitor);
+            json.WriteString("timestamp", (at + shift).UtcDateTime);
+            json.WriteStartObject("context");
+            json.WriteBoolean("backfill", true);
+            Write(json, "sessionId", actor.Session);
+            Write(json, "ip", actor.Ip);
+            OptionalFields.WriteContext(json, actor.Context);
+            if (actor.Device is not null)
+            {
+                json.WriteStartObject("device");
+                json.WriteString("id", actor.Device);
+                json.WriteEndObject();
+            }
+
+            json.WriteEndObject();
+            begin = (int)(json.BytesCommitted + json.BytesPending);
+            json.WriteStartObject(name == "identify" ? "traits" : "properties");
+            write(json);
+            end = (int)(json.BytesCommitted + json.BytesPending);
+            writeOptional?.Invoke(json);
+            json.WriteEndObject();
+            json.WriteEndObject();
+        }
+
+        return new PreparedEvent(_buffer.WrittenSpan.ToArray(), Lines: 0)
+        {
+            Id = id,
+            At = at + shift,
+            Content = HashOf([.. _buffer.WrittenSpan[begin..end], .. "}}"u8]),
+        };
+    }
+
+    /// <summary>An id that is short enough for ingestion.</summary>
+    public static string MessageId(string id) =>
+        id.Length <= LongestId ? id : $"{id[..64]}-{HashOf(Encoding.UTF8.GetBytes(id)):x16}";
+
+    /// <summary>A short hash that is the same in every run.</summary>
+    public static ulong HashOf(ReadOnlySpan<byte> bytes)
+    {
+        Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
+        SHA256.HashData(bytes, hash);
+        return BitConverter.ToUInt64(hash);
+    }
+
+    /// <summary>Writes a text unless there is none.</summary>
+    public static void Write(Utf8JsonWriter json, string name, string? value)
+    {
+        if (value is not null)
+        {
+            json.WriteString(name, value);
+        }
+    }
+
+    /// <summary>Writes a number unless there is none.</summary>
+    public static void Write(Utf8JsonWriter json, string name, decimal? value)
+    {
+        if (value is not null)
+        {
+            json.WriteNumber(name, value.Value);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+using System.Text;
+using System.Text.Json;
+using Ecom.Import.Customers;
+using Ecom.Import.Mappings;
+
+namespace Ecom.Import.Events;
+
+/// <summary>Payments and what visitors did.</summary>
+public sealed class OtherEvents(EventJson json, People people)
+{
+    private static readonly HashSet<string> _aboutProducts = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "Product Viewed", "Product Clicked", "Product Added", "Product Removed", "Product Added to Wishlist",
+        "Product Reviewed", "Recommendation Shown", "Recommendation Clicked",
+    };
+
+    private static readonly HashSet<string> _lists =
+        new(StringComparer.OrdinalIgnoreCase) { "Product List Viewed", "Cart Viewed", "Checkout Started" };
+
+    private static readonly string[] _ofOneList =
+        [Targets.Event, Targets.Time, Targets.Customer, Targets.CustomerKey, Targets.Email, Targets.Visitor];
+
+    /// <summary>Whether a mapping has a field for all that the platform keeps of an event.</summary>
+    public static bool HasFields(string name) =>
+        _aboutProducts.Contains(name) || _lists.Contains(name) || name is "page" or "Products Searched";
+
+    /// <summary>Whether two rows of a file are products of the same list, cart or checkout.</summary>
+    public static bool AreOneList(Record one, Record other) =>
+        one[Targets.Event] is { } name && _lists.Contains(name)
+        && Array.TrueForAll(_ofOneList, target => one[target] == other[target]);
+
+    /// <summary>The events of a row, or of the rows of one object. Only the first of these has a name.</summary>
+    public IEnumerable<(string? Name, PreparedEvent Item)> Of(IReadOnlyList<Record> rows, Faults faults)
+    {
+        if (rows.Time(Targets.Time, faults) is not { } at)
+        {
+            if (faults.Found.Count == 0)
+            {
+                faults.Add(rows[0], "the row has no time");
+            }
+
+            return [];
+        }
+
+        return rows[0].Kind == RecordKind.Payments ? Payment(rows, at, faults) : Behaviour(rows, at, faults);
+    }
+
+    private IEnumerable<(string? Name, PreparedEvent Item)> Payment(
+        IReadOnlyList<Record> rows, DateTimeOffset at, Faults faults)
+    {
+        var (payment, amount) = (rows.First(Targets.Payment), rows.Number("amount", faults));
+        if (payment is null || amount is null)
+        {
+            if (faults.Found.Count == 0)
+            {
+                faults.Add(rows[0], payment is null ? "the payment has no id" : "the payment has no amount");
+            }
+
+            return [];
+        }
+
+        var actor = people.ActorOf(rows, $"payment-{payment}");
+        people.Facts.Learn(actor.Customer, rows, at);
+        var attempted = PaymentJson.Attempt(json, rows, at, actor, amount.Value, faults);
+        if (rows[0].Flag("disputed") != true)
+        {
+            return [("Payment Attempted", attempted)];
+        }
+
+        // Models may learn of it only from the day on which the shop heard of it.
+        var disputed = PaymentJson.Dispute(json, rows, rows.Time("disputeTime", faults) ?? at, actor);
+        return [("Payment Attempted", attempted), ("Payment Disputed", disputed)];
+    }
+
+    private IEnumerable<(string? Name, PreparedEvent Item)> Behaviour(
+        IReadOnlyList<Record> rows, DateTimeOffset at, Faults faults)
+    {
+        var name = rows[0][Targets.Event]!;
+        var isAboutProducts = _aboutProducts.Contains(name);
+        if (isAboutProducts && rows.First(Targets.Product) is null)
+        {
+            faults.Add(rows[0], "the row has no product");
+            return [];
+        }
+
+        var actor = people.ActorOf(rows, "");
+        if (actor is { Customer: null, Visitor: "" })
+        {
+            faults.Add(rows[0], "the row names neither a customer nor a visitor");
+            return [];
+        }
+
+        // Several products were added at once: one event each.
+        var relevant = isAboutProducts ? rows.Where(row => row[Targets.Product] is not null).ToArray() : [rows[0]];
+        return [.. relevant.Index().Select(one =>
+            (one.Index == 0 ? name : null, Write(name, one.Item, rows, at, actor, faults)))];
+    }
+
+    private PreparedEvent Write(
+        string name, Record row, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, Faults faults)
+    {
+        // An event has no id of its own: whoever did the same to the same product at the same time did it once.
+        var what = $"{name}\n{at.UtcTicks}\n{actor.Customer}\n{actor.Visitor}\n{row[Targets.Product]}";
+        var source = row.Table.Mapping.Source ?? row.Table.Mapping.Name;
+        return json.Write(name, $"{source}-{EventJson.HashOf(Encoding.UTF8.GetBytes(what)):x16}", at, actor, to =>
+        {
+            WriteTexts(to, row, rows);
+            if (_lists.Contains(name) && rows.First(Targets.Product) is not null)
+            {
+                WriteProducts(to, rows);
+            }
+
+            EventJson.Write(to, "quantity", row.Number(Targets.Quantity, faults));
+            if (row.Number(Targets.Price, faults) is { } price)
+            {
+                to.WriteNumber("price", price);
+                EventJson.Write(to, "currency", rows.Currency());
+            }
+
+            EventJson.Write(to, "rating", row.Number("rating", faults));
+            EventJson.Write(to, "position", row.Number("position", faults));
+            if (name.Equals("Products Searched", StringComparison.OrdinalIgnoreCase))
+            {
+                EventJson.Write(to, "results", OptionalFields.ReadNumber(row, OptionalFields.Results));
+            }
+
+            CustomProperties.Write(to, row, faults);
+        }) with
+        {
+            Rows =
+            [
+                .. (_lists.Contains(name) ? rows : [row]).Select(one => new SourceRow(one.Table.Number, one.Line))
+                    .Distinct(),
+            ],
+        };
+    }
+
+    private static void WriteProducts(Utf8JsonWriter to, IReadOnlyList<Record> rows)
+    {
+        to.WriteStartArray("products");
+        foreach (var product in rows.Select(row => row[Targets.Product]).OfType<string>())
+        {
+            to.WriteStartObject();
+            to.WriteString("product_id", product);
+            to.WriteEndObject();
+        }
+
+        to.WriteEndArray();
+    }
+
+    private static void WriteTexts(Utf8JsonWriter to, Record row, IReadOnlyList<Record> rows)
+    {
+        EventJson.Write(to, "product_id", row[Targets.Product]);
+        EventJson.Write(to, "category", row["category"]);
+        EventJson.Write(to, "query", rows.First("query"));
+        EventJson.Write(to, "path", rows.First("path"));
+        EventJson.Write(to, "recommendation_id", rows.First("recommendation"));
+    }
+}

@@ -1,0 +1,92 @@
+using System.Text.Json;
+using Ecom.Import.Mappings;
+using Ecom.Import.Orders;
+using Ecom.Import.Products;
+
+namespace Ecom.Import.Events;
+
+/// <summary>Payments, which fraud learns from: of payments' files, and of orders that name theirs.</summary>
+public static class PaymentJson
+{
+    private static readonly (string Field, string Name)[] _texts =
+    [
+        (Targets.Email, "email"),
+        ("cardFingerprint", "card_fingerprint"),
+        ("cardScheme", "card_scheme"),
+        ("cardCountry", "card_country"),
+        ("cardBin", "card_bin"),
+        ("cardFunding", "card_funding"),
+        ("avsResult", "avs_result"),
+        ("cvcResult", "cvc_result"),
+        ("threeDsResult", "three_ds_result"),
+        ("billingCountry", "billing_country"),
+        ("shippingCountry", "shipping_country"),
+        ("billingAddress", "billing_address"),
+        ("shippingAddress", "shipping_address"),
+        ("terminal", "terminal_id"),
+    ];
+
+    /// <summary>The payment of an order.</summary>
+    public static PreparedEvent Attempt(EventJson json, ShopOrder order, IReadOnlyList<Record> rows, Faults faults) =>
+        Write(json, rows, order.PlacedAt, order.Actor, faults, to =>
+        {
+            to.WriteString("order_id", order.Id);
+            to.WriteNumber("amount", order.Paid);
+            EventJson.Write(to, "currency", order.Currency);
+            to.WriteBoolean("succeeded", true);
+            if (order.HasLines)
+            {
+                OrderEvents.WriteLines(to, order, order.Sold);
+            }
+        });
+
+    /// <summary>A payment of a file of payments.</summary>
+    public static PreparedEvent Attempt(
+        EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, decimal amount, Faults faults) =>
+        Write(json, rows, at, actor, faults, to =>
+        {
+            EventJson.Write(to, "order_id", rows.First(Targets.Order));
+            to.WriteNumber("amount", amount);
+            EventJson.Write(to, "currency", rows.Currency());
+            if (rows.With("succeeded")?.Flag("succeeded", faults) is { } succeeded)
+            {
+                to.WriteBoolean("succeeded", succeeded);
+            }
+        });
+
+    /// <summary>A chargeback of a payment.</summary>
+    public static PreparedEvent Dispute(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor)
+    {
+        var id = rows.First(Targets.Payment)!;
+        return json.Write("Payment Disputed", $"{SourceOf(rows)}-dispute-{id}", at, actor, to =>
+        {
+            to.WriteString("payment_id", id);
+            EventJson.Write(to, "reason", rows.First("disputeReason"));
+        }) with
+        {
+            Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
+        };
+    }
+
+    private static PreparedEvent Write(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor,
+        Faults faults, Action<Utf8JsonWriter> writeOwn)
+    {
+        var id = rows.First(Targets.Payment)!;
+        return json.Write("Payment Attempted", $"{SourceOf(rows)}-payment-{id}", at, actor, to =>
+        {
+            to.WriteString("payment_id", id);
+            writeOwn(to);
+            EventJson.Write(to, "gift_card_amount", rows.Number("giftCardAmount", faults));
+            foreach (var (field, name) in _texts)
+            {
+                EventJson.Write(to, name, rows.First(field));
+            }
+        }) with
+        {
+            Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
+        };
+    }
+
+    private static string SourceOf(IReadOnlyList<Record> rows) =>
+        rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name;
+}

@@ -1,0 +1,82 @@
+namespace Ecom.Import;
+
+/// <summary>Writes an import's files whole or not at all, and says what to do when the disk is full.</summary>
+public static class ImportFiles
+{
+    // ENOSPC and EDQUOT.
+    private const int NoSpace = 28;
+    private const int NoQuota = 122;
+
+    /// <summary>Replaces a file, for its owner's eyes only: it may name customers.</summary>
+    /// <param name="path">The file; it stays as it was if writing fails.</param>
+    /// <param name="write">Writes the content, and leaves the stream open.</param>
+    /// <param name="option">The option that names another place, if there is one.</param>
+    public static void Replace(string path, Action<Stream> write, string? option = null) => Write(path, option, () =>
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.Create,
+            Access = FileAccess.Write,
+            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+        };
+        try
+        {
+            using (var file = new FileStream(path + ".new", options))
+            {
+                write(file);
+                file.Flush(flushToDisk: true);
+            }
+
+            File.Move(path + ".new", path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(path + ".new");
+        }
+    });
+
+    /// <summary>Adds to the end of a file.</summary>
+    public static void Append(string path, byte[] content) => Write(path, option: null, () =>
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        using var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.Read, bufferSize: 0);
+        Append(file, content);
+    });
+
+    /// <summary>Adds everything or nothing: after half a record, those that follow would be misread.</summary>
+    public static void Append(Stream file, byte[] content)
+    {
+        var length = file.Length;
+        try
+        {
+            file.Write(content);
+        }
+        catch (IOException) when (file.Length > length)
+        {
+            file.SetLength(length);
+            throw;
+        }
+    }
+
+    /// <param name="path">What is written.</param>
+    /// <param name="option">The option that names another place, if there is one.</param>
+    /// <param name="write">Writes it.</param>
+    /// <exception cref="SetupException">It cannot be written; says what to do.</exception>
+    public static void Write(string path, string? option, Action write)
+    {
+        try
+        {
+            write();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            var advice = failure.HResult is NoSpace or NoQuota
+                ? $"{path} cannot be written: the disk is full. Free some space"
+                : $"{path} cannot be written ({failure.Message}). Correct that";
+            var elsewhere = option is null ? "" : $" or name another place with {option}";
+            throw new SetupException(
+                $"{advice}{elsewhere}, then run the command again: nothing counts twice.", failure);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+namespace Ecom.Import.Mappings;
+
+/// <summary>Words that stand in cells of any column.</summary>
+public static class CellWords
+{
+    private const int LongestNothing = 9;
+
+    // What programs write where there is nothing.
+    private static readonly HashSet<string> _nothing =
+        new(["nan", "null", "n/a", "#n/a", "\\n", "undefined", "(not set)", "-", "--", "\u2013", "\u2014"],
+            StringComparer.OrdinalIgnoreCase);
+
+    // Whom tills and accountants name where nobody is known.
+    private static readonly HashSet<string> _nobody = new(
+        [
+            "none", "nil", "no email", "no e-mail", "guest", "anonymous", "unknown", "walk-in", "walk in", "walkin",
+            "walk-in customer", "walk in customer", "cash", "cash sale", "cash sales", "cash customer",
+            "counter sale", "retail customer", "laufkunde", "laufkundschaft", "barverkauf", "barkunde", "diverse",
+            "client comptoir", "client de passage", "client divers", "cliente contado", "cliente mostrador",
+            "cliente occasionale", "cliente generico", "passant", "contante verkoop", "klient detaliczny",
+            "consumidor final",
+        ],
+        StringComparer.OrdinalIgnoreCase);
+
+    private static readonly HashSet<string> _totals = new(
+        [
+            "total", "totals", "grand total", "subtotal", "sum", "summe", "gesamt", "gesamtsumme", "zwischensumme",
+            "somme", "total général", "total general", "totale", "somma", "totaal", "suma", "razem", "łącznie",
+            "ogółem", "soma",
+        ],
+        StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Whether a cell says only that it has no value.</summary>
+    public static bool IsNothing(ReadOnlySpan<char> value) =>
+        value.Length <= LongestNothing && _nothing.Contains(value.ToString());
+
+    /// <summary>A number that stands for a word, without a spreadsheet's format: "-1.0", "(1)", "1-" are -1.</summary>
+    public static string AsCode(string value)
+    {
+        var code = value.Replace('\u2212', '-');
+        code = code switch { ['(', .. var inner, ')'] => $"-{inner}", [_, .., '-'] => $"-{code[..^1]}", _ => code };
+        // Three zeros may be those of a thousand.
+        return code switch
+        {
+            [_, .., '.' or ',', '0'] => code[..^2],
+            [_, .., '.' or ',', '0', '0'] => code[..^3],
+            _ => code,
+        };
+    }
+
+    /// <summary>Whether what stands for a customer names nobody.</summary>
+    public static bool IsNobody(string customer) => _nobody.Contains(customer);
+
+    /// <summary>Whether a cell begins a row that adds up others.</summary>
+    public static bool IsTotal(string? value) => value is not null && _totals.Contains(value.TrimEnd(':'));
+}

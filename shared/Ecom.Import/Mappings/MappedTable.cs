@@ -1,0 +1,391 @@
+using System.Collections.Frozen;
+using System.Text.RegularExpressions;
+using Ecom.Import.Events;
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>A table whose columns are understood.</summary>
+public sealed class MappedTable
+{
+    public const string Nameless = "without a name";
+    private const int MostPooled = 200_000;
+
+    // Said of an order, not of a line.
+    private static readonly string[] _ofOrders = [Targets.Time, Targets.Customer, Targets.Email];
+
+    private readonly int _headerRow;
+    private readonly string[] _header;
+    private readonly MappedField[] _fields;
+    private readonly FrozenDictionary<string, int> _places;
+    private readonly Dictionary<string, string> _pool = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string>.AlternateLookup<ReadOnlySpan<char>> _pooled;
+    private readonly string[] _added;
+    private readonly Regex? _fees;
+    private readonly string? _headerCurrency;
+    private readonly Dictionary<string, bool> _feeCodes = new(StringComparer.Ordinal);
+
+    // An object with several items has a row for each.
+    private int _lastLeftOut;
+    private bool _isTotal;
+    private string? _lastOrder;
+
+    /// <param name="table">The table.</param>
+    /// <param name="mapping">What its columns mean.</param>
+    /// <param name="headerRow">Which of its rows names the columns.</param>
+    /// <param name="number">Tells it from the other tables of an import.</param>
+    public MappedTable(Table table, Mapping mapping, int headerRow, int number)
+    {
+        (Table, Mapping, Number, _headerRow) = (table, mapping, number, headerRow);
+        _pooled = _pool.GetAlternateLookup<ReadOnlySpan<char>>();
+        _added = UnpackedReader.AddedColumns(mapping);
+        _header = table.Head[headerRow];
+        var columns = ColumnName.Places(_header, mapping.IsCommon);
+        if (table is JsonTable or XmlTable)
+        {
+            // What no object among the first ones has may come later.
+            _header = [.. _header.Union(mapping.Fields.Values.SelectMany(columns => columns.Names))];
+        }
+
+        var isForm = mapping.Packed?.Line is not null;
+        foreach (var (index, name) in (isForm ? _header : _header.Concat(_added)).Index())
+        {
+            columns.TryAdd(ColumnName.Plain(name), index);
+        }
+
+        var unpacked = (isForm ? _added : []).Index()
+            .ToDictionary(name => name.Item.Trim('{', '}'), name => name.Index + _header.Length);
+        _fields = [.. MappedField.Of(mapping, columns, unpacked)];
+        _headerCurrency = _fields.Where(field => field.IsMoney).OrderBy(field => !Targets.IsPrice(field.Target))
+            .SelectMany(field => table.Head[headerRow].Where((_, column) => field.Reads(column)))
+            .Select(name => ColumnName.Split(name).Currency).FirstOrDefault(currency => currency is not null);
+        NotRead = !mapping.IsCommon ? [] : [.. table.Head[headerRow].Index()
+            .Where(column => column.Item.Length > 0 && !_fields.Any(field => field.Reads(column.Index)))
+            .Select(column => column.Item)];
+        _fees = mapping.Fees is { } fees
+            ? new Regex(fees, RegexOptions.NonBacktracking | RegexOptions.IgnoreCase) : null;
+        Fields = Array.ConvertAll(_fields, field => field.Target);
+        _places = Fields.Index().ToFrozenDictionary(field => field.Item, field => field.Index);
+    }
+
+    public Table Table { get; }
+
+    public Mapping Mapping { get; }
+
+    public int Number { get; }
+
+    /// <summary>Fields that the table has, in the order of a record's values.</summary>
+    public IReadOnlyList<string> Fields { get; }
+
+    /// <summary>Names of the columns.</summary>
+    public IReadOnlyList<string> Header => _header;
+
+    /// <summary>Columns that no field names; of known exports none, since nobody misses theirs.</summary>
+    public IReadOnlyList<string> NotRead { get; }
+
+    /// <summary>How its numbers and dates are written; complete once all rows are read.</summary>
+    public Spelling Spelling { get; } = new();
+
+    /// <summary>Columns of ids that were read without their thousands separators.</summary>
+    public IReadOnlyList<GroupedIds> Ungrouped { get; set; } = [];
+
+    /// <summary>Rows that were read, without blank ones.</summary>
+    public int Rows { get; private set; }
+
+    /// <summary>Rows left out because their word says that they are of no interest, by that word.</summary>
+    public SortedDictionary<string, int> LeftOut { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Counts of the unreadable values of <see cref="OptionalFields"/>, by field.</summary>
+    public SortedDictionary<string, int> Ignored { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Whether identical rows of an order count.</summary>
+    public RepeatedRows RepeatedRows { get; set; }
+
+    public void Ignore(string target) => Ignored[target] = Ignored.GetValueOrDefault(target) + 1;
+
+    /// <summary>Whether the table has a field, if not in each row.</summary>
+    public bool Has(string target) => _places.ContainsKey(target);
+
+    /// <summary>What a record states of a field, as written and as its words mean it.</summary>
+    public (string? Stated, string? Meant) ValueOf(string target, string?[] values)
+    {
+        if (!_places.TryGetValue(target, out var place))
+        {
+            return (null, null);
+        }
+
+        return (values[place], _fields[place].MeaningOf(values[place]));
+    }
+
+    /// <summary>What stands before the fraction of a number; decided once all rows are read.</summary>
+    public char Point { get; set; } = '.';
+
+    /// <summary>What stands first in a date; decided once all rows are read.</summary>
+    public DateOrder Dates { get; set; }
+
+    /// <summary>Zone of times that state none.</summary>
+    public TimeZoneInfo Zone { get; set; } = TimeZoneInfo.Utc;
+
+    /// <summary>Currency of amounts that state none; null: the shop's.</summary>
+    public string? Currency { get; set; }
+
+    /// <summary>The sign next to amounts if several currencies have it, such as "$"; null if there is none.</summary>
+    public string? SharedSign { get; private set; }
+
+    /// <summary>The currency that a row states, by code or by sign.</summary>
+    public string? CurrencyOf(string? stated) => stated is null || stated == SharedSign ? Currency : stated;
+
+    /// <summary>Whether a product code stands for postage or another fee.</summary>
+    public bool IsFee(string product)
+    {
+        if (_fees is null)
+        {
+            return false;
+        }
+
+        if (!_feeCodes.TryGetValue(product, out var isFee))
+        {
+            _feeCodes.Add(product, isFee = _fees.IsMatch(product));
+        }
+
+        return isFee;
+    }
+
+    /// <summary>All rows but blank ones.</summary>
+    /// <param name="reject">Called with the line of each row that cannot be read, and why.</param>
+    public IEnumerable<Record> Read(Action<int, string> reject)
+    {
+        using var rows = OpenRows();
+        var shape = new RowShape(_header, _added.Length, Mapping.Holds);
+        var last = 0;
+        var isBehindBlank = false;
+        while (rows.Read())
+        {
+            if (rows.Fault is null && (rows.IsBlank || shape.RepeatsHeader(rows)
+                || (isBehindBlank && shape.IsNote(rows))))
+            {
+                isBehindBlank = true;
+                continue;
+            }
+
+            Rows += rows.Line == last ? 0 : 1;
+            last = rows.Line;
+            if (shape.FaultOf(rows) is { } fault)
+            {
+                if (Reject(rows, fault, reject) is { } rejected)
+                {
+                    yield return rejected;
+                }
+
+                continue;
+            }
+
+            isBehindBlank = _isTotal = false;
+            if (ReadRow(rows, reject) is { } record)
+            {
+                yield return record;
+            }
+
+            isBehindBlank = _isTotal;
+            Rows -= _isTotal ? 1 : 0;
+        }
+    }
+
+    /// <summary>The rows as they stand, without the header and what is above it.</summary>
+    public TableReader OpenPlain()
+    {
+        var rows = Table.Open(_header);
+        for (var row = 0; row <= _headerRow; row++)
+        {
+            rows.Read();
+        }
+
+        return rows;
+    }
+
+    private TableReader OpenRows()
+    {
+        var rows = OpenPlain();
+        if (Mapping.Packed is not { } packed)
+        {
+            return rows;
+        }
+
+        int[] columns = UnpackedReader.IsSpread(packed)
+            ? [.. _header.Index().Where(column => ColumnName.Plain(column.Item).StartsWith(
+                ColumnName.Plain(packed.In.Names[0].TrimEnd('*')), StringComparison.Ordinal))
+                .Select(column => column.Index)]
+            : [.. packed.In.Names.Select(name => Array.FindIndex(
+                _header, column => ColumnName.Plain(column) == ColumnName.Plain(name)))];
+        return columns.Length > 0 && !columns.Contains(-1)
+            ? new UnpackedReader(rows, packed, columns, _header.Length, _added)
+            : throw new SetupException(
+                $"{Table.Name} has no column {string.Join(" or ", packed.In.Names)}, in which the lines should be.");
+    }
+
+    private Record? ReadRow(TableReader rows, Action<int, string> reject)
+    {
+        var values = new string?[_fields.Length];
+        string? unit = null;
+        for (var at = 0; at < values.Length; at++)
+        {
+            var field = _fields[at];
+            var value = field.Plain(field.Read(rows));
+            if (value.IsEmpty || CellWords.IsNothing(value))
+            {
+                values[at] = field.Always;
+                continue;
+            }
+
+            var isBroken = Table.HasBrokenLetters && value.Contains('\ufffd');
+            if (field.IsOptional && (isBroken || value.Length > OptionalFields.MaxLength))
+            {
+                Ignore(field.Target);
+                continue;
+            }
+
+            if (isBroken)
+            {
+                return Reject(rows, $"{field.Target} '{value}' has letters of another encoding than the rest", reject);
+            }
+
+            if (field.IsNumber)
+            {
+                Spelling.SeeNumber(value);
+                unit ??= field.IsMoney ? UnitOf(value) : null;
+            }
+            else if (field.IsTime)
+            {
+                Spelling.SeeTime(value);
+            }
+            else if (field.IsId && SpreadsheetId.Repair(ref value) is { } fault)
+            {
+                return Reject(rows, fault, reject);
+            }
+
+            values[at] = field.Target == Targets.Properties ? value.ToString() : Pooled(value);
+        }
+
+        ref var currency = ref values[_places[Targets.Currency]];
+        currency = See(currency ?? unit ?? _headerCurrency);
+        return Place(rows.Line, values);
+    }
+
+    // Sent without this row, its order could never be completed. Null if the row is of no order that can be named.
+    private Record? Reject(TableReader rows, string fault, Action<int, string> reject)
+    {
+        reject(rows.Line, fault);
+        var values = rows.Fault is null ? Array.ConvertAll(_fields, Stated) : null;
+        var order = values is null ? null
+            : Mapping.Holds == RecordKind.Orders ? OrderOf(values)
+            : ValueOf(Targets.Event, values).Meant is "order" or "refund" ? ValueOf(Targets.Order, values).Meant
+            : null;
+        return order is null ? null : new Record(this, rows.Line, RecordKind.Orders, order, values!)
+        {
+            IsRejected = true,
+        };
+
+        string? Stated(MappedField field)
+        {
+            var value = field.Plain(field.Read(rows));
+            _ = field.IsId && !value.IsEmpty ? SpreadsheetId.Repair(ref value) : null;
+            return value.IsEmpty || CellWords.IsNothing(value) ? field.Always : value.ToString();
+        }
+    }
+
+    private static string? UnitOf(ReadOnlySpan<char> amount)
+    {
+        var isPlain = char.IsAsciiDigit(amount[0]) && char.IsAsciiDigit(amount[^1]);
+        var unit = isPlain ? default : NumberText.UnitOf(amount);
+        return unit.IsEmpty ? null : unit.ToString();
+    }
+
+    private string? See(string? currency)
+    {
+        if (currency is null)
+        {
+            return null;
+        }
+
+        var code = CurrencySign.Code(currency);
+        SharedSign ??= CurrencySign.Sharing(code).Count > 0 ? code : null;
+        return code;
+    }
+
+    // In a file of events a purchase is a line of an order, and some events say nothing to the platform.
+    private Record? Place(int line, string?[] values)
+    {
+        var kind = Mapping.Holds;
+        if (kind == RecordKind.Events)
+        {
+            var name = Value(Targets.Event);
+            if (name is null or "none")
+            {
+                var word = ValueOf(Targets.Event, values).Stated ?? Nameless;
+                LeftOut[word] = LeftOut.GetValueOrDefault(word) + (line == _lastLeftOut ? 0 : 1);
+                _lastLeftOut = line;
+                return null;
+            }
+
+            kind = name is "order" or "refund" ? RecordKind.Orders : kind;
+            if ((kind == RecordKind.Orders || OtherEvents.HasFields(name))
+                && _places.TryGetValue(Targets.Properties, out var properties))
+            {
+                values[properties] = null;
+            }
+        }
+
+        if (IsSum(values))
+        {
+            _isTotal = true;
+            return null;
+        }
+
+        var key = kind switch
+        {
+            RecordKind.Products => Value(Targets.Group) ?? Value(Targets.Product),
+            RecordKind.Customers => Value(Targets.CustomerKey) ?? Value(Targets.Customer) ?? Value(Targets.Email),
+            RecordKind.Orders when Mapping.Holds == RecordKind.Orders => OrderOf(values),
+            RecordKind.Orders => Value(Targets.Order),
+            _ => null,
+        };
+        return new Record(this, line, kind, key ?? "", values);
+
+        string? Value(string target) => ValueOf(target, values).Meant;
+    }
+
+    // Some programs state an order in its first row alone, and so do spreadsheets with merged cells.
+    private string? OrderOf(string?[] values)
+    {
+        var stated = ValueOf(Targets.Order, values).Meant;
+        var continues = stated is null && Has(Targets.Time) && ValueOf(Targets.Product, values).Stated is not null
+            && !_ofOrders.Any(target => ValueOf(target, values).Stated is not null);
+        return _lastOrder = continues ? _lastOrder : stated;
+    }
+
+    // A row that adds up columns names neither a time nor a thing.
+    private bool IsSum(string?[] values) =>
+        ValueOf(Targets.Time, values).Stated is null && ValueOf(Targets.Name, values).Stated is null
+        && (values.Any(CellWords.IsTotal)
+            || (Mapping.Holds == RecordKind.Orders && Has(Targets.Time) && Has(Targets.Product)
+                && ValueOf(Targets.Order, values).Stated is null && ValueOf(Targets.Product, values).Stated is null
+                && !_ofOrders.Any(target => ValueOf(target, values).Stated is not null)));
+
+    // Half a million lines name few products and customers: one text for each.
+    private string Pooled(ReadOnlySpan<char> value)
+    {
+        if (_pooled.TryGetValue(value, out var known))
+        {
+            return known;
+        }
+
+        if (_pool.Count == MostPooled)
+        {
+            _pool.Clear();
+        }
+
+        known = value.ToString();
+        _pool.Add(known, known);
+        return known;
+    }
+}

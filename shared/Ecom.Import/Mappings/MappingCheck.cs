@@ -1,0 +1,62 @@
+using System.Text.RegularExpressions;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>Finds what is wrong with a mapping before a file is read by it.</summary>
+public static class MappingCheck
+{
+    private static readonly Dictionary<string, string[]> _meanings = new(StringComparer.Ordinal)
+    {
+        [Targets.Status] = ["sale", "none", "refund"],
+        [Targets.PaymentStatus] = ["sale", "none", "refund"],
+        [Targets.Type] = ["sale", "none", "refund"],
+        ["active"] = ["yes", "no"],
+        ["available"] = ["yes", "no"],
+        ["marketing"] = ["yes", "no"],
+        ["succeeded"] = ["yes", "no"],
+        ["disputed"] = ["yes", "no"],
+    };
+
+    /// <exception cref="SetupException">A field, zone, meaning or expression is not one.</exception>
+    public static void Require(Mapping mapping, string path)
+    {
+        var named = mapping.Fields.Keys.Concat(mapping.Always.Keys).Concat(mapping.Words.Keys)
+            .Concat(mapping.Extract.Keys).Concat(mapping.Capitals.Keys);
+        if (named.FirstOrDefault(target => !Targets.IsKnown(target)) is { } unknown)
+        {
+            var nearest = Targets.All.MinBy(known => EditDistance.Between(known, unknown));
+            throw new SetupException(
+                $"{path}, {mapping.Name}: there is no field '{unknown}'. The nearest is '{nearest}'.");
+        }
+
+        if (mapping.TimeZone is { } zone && !TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))
+        {
+            throw new SetupException($"{path}, {mapping.Name}: '{zone}' is no time zone such as Europe/Berlin.");
+        }
+
+        foreach (var (target, meanings) in _meanings)
+        {
+            var wrong = mapping.Words.GetValueOrDefault(target)?.Values
+                .FirstOrDefault(meaning => meaning.Length > 0 && !meanings.Contains(meaning));
+            if (wrong is not null)
+            {
+                throw new SetupException($"{path}, {mapping.Name}: a word of '{target}' means "
+                    + $"{string.Join(" or ", meanings)}, not '{wrong}'.");
+            }
+        }
+
+        var expressions = mapping.Extract.Values.Concat(mapping.Capitals.Values);
+        foreach (var expression in mapping.Fees is { } fees ? expressions.Append(fees) : expressions)
+        {
+            try
+            {
+                _ = new Regex(expression, RegexOptions.NonBacktracking);
+            }
+            catch (Exception broken) when (broken is ArgumentException or NotSupportedException)
+            {
+                throw new SetupException(
+                    $"{path}, {mapping.Name}: '{expression}' is no regular expression ({broken.Message}).", broken);
+            }
+        }
+    }
+}

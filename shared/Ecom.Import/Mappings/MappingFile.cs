@@ -1,0 +1,108 @@
+using System.Reflection;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>Mappings as JSON: those of known exports, which the program brings, and those of a user's file.</summary>
+public static class MappingFile
+{
+    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
+    {
+        AllowTrailingCommas = true,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        ReadCommentHandling = JsonCommentHandling.Skip,
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+        WriteIndented = true,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
+    };
+
+    /// <summary>The mappings of known exports.</summary>
+    public static IReadOnlyList<Mapping> Presets { get; } = ReadPresets();
+
+    /// <summary>What common words say of an order, for mappings that do not explain them.</summary>
+    public static IReadOnlyDictionary<string, string> StatusWords { get; } =
+        Presets.Single(mapping => mapping.Name == "orders").Words[Targets.Status];
+
+    /// <summary>A file with one mapping, or with an array of them for files that belong together.</summary>
+    /// <exception cref="SetupException">It is missing or faulty; the message says where.</exception>
+    public static IReadOnlyList<Mapping> Load(string path)
+    {
+        if (!File.Exists(path))
+        {
+            throw new SetupException($"--map {path}: no such file.");
+        }
+
+        var text = File.ReadAllText(path);
+        try
+        {
+            var mappings = text.TrimStart().StartsWith('[')
+                ? JsonSerializer.Deserialize<Mapping[]>(text, _json)
+                : [JsonSerializer.Deserialize<Mapping>(text, _json)!];
+            foreach (var mapping in mappings!)
+            {
+                MappingCheck.Require(mapping, path);
+            }
+
+            return [.. mappings.Select(mapping => Complete(mapping, Presets, path))];
+        }
+        catch (JsonException broken)
+        {
+            throw new SetupException($"--map {path}: {broken.Message}", broken);
+        }
+    }
+
+    /// <summary>Writes mappings in the form that <see cref="Load"/> takes.</summary>
+    public static void Save(string path, IReadOnlyList<Mapping> mappings) =>
+        File.WriteAllText(path, (mappings is [var single]
+            ? JsonSerializer.Serialize(single, _json) : JsonSerializer.Serialize(mappings, _json)) + "\n");
+
+    private static Mapping[] ReadPresets()
+    {
+        var program = Assembly.GetExecutingAssembly();
+        var presets = new List<Mapping>();
+        foreach (var name in program.GetManifestResourceNames()
+            .Where(name => name.Contains(".Presets.", StringComparison.Ordinal)).Order(StringComparer.Ordinal))
+        {
+            using var preset = program.GetManifestResourceStream(name)!;
+            var mapping = JsonSerializer.Deserialize<Mapping>(preset, _json)!;
+            MappingCheck.Require(mapping, name);
+            presets.Add(mapping);
+        }
+
+        return [.. presets.Select(mapping => Complete(mapping, presets, mapping.Name))];
+    }
+
+    private static Mapping Complete(Mapping mapping, IReadOnlyList<Mapping> known, string path)
+    {
+        var other = mapping.Like is not { } like ? null : known.FirstOrDefault(one => one.Name == like)
+            ?? throw new SetupException($"{path}, {mapping.Name}: there is no mapping '{like}' to be like. There are "
+                + $"{string.Join(", ", known.Select(one => one.Name))}.");
+        var hasEvents = mapping.Holds is not (RecordKind.Products or RecordKind.Customers);
+        var fields = other?.Fields.Where(one => hasEvents || !OptionalFields.All.Contains(one.Key)).ToDictionary()
+            ?? [];
+        foreach (var (field, columns) in mapping.Fields)
+        {
+            // "*" are the names that the other one has.
+            fields[field] = new Columns([.. columns.Names.SelectMany(
+                name => name == "*" ? other?.Fields.GetValueOrDefault(field)?.Names ?? [] : [name])]);
+        }
+
+        return mapping with
+        {
+            Like = null,
+            Fields = fields,
+            Words = other is null ? mapping.Words
+                : mapping.Words.Concat(other.Words).DistinctBy(one => one.Key).ToDictionary(),
+            KnownBy = [.. mapping.KnownBy.Select(columns => new Columns(NamesOf(columns.Names)))],
+            Unless = NamesOf(mapping.Unless),
+        };
+
+        string[] NamesOf(IEnumerable<string> names) => [.. names.SelectMany(
+            name => !UnpackedReader.IsPart(name) ? [name]
+            : fields.GetValueOrDefault(name[1..^1]) is { Names.Count: > 0 } own ? own.Names
+            : other?.Fields.GetValueOrDefault(name[1..^1])?.Names ?? [])];
+    }
+}

@@ -1,0 +1,114 @@
+using System.Text.Json;
+using Ecom.Import.Events;
+using Ecom.Import.Orders;
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>
+/// Fields that are only recorded. They take no part in recognising a file or in calculating an order, and an unreadable
+/// value is counted in <see cref="MappedTable.Ignored"/> instead of rejecting its row.
+/// </summary>
+public static class OptionalFields
+{
+    public const string Affiliation = "affiliation";
+    public const string Results = "results";
+    public const string Tax = "includedTax";
+    public const string Shipping = "includedShipping";
+    public const int MaxLength = 4096;
+
+    private static readonly string[] _lineTaxes = ["includedLineTax", "includedLineShippingTax"];
+
+    private static readonly (string Target, string Parent, string Name)[] _context =
+    [
+        ("campaign", "campaign", "name"), ("campaignSource", "campaign", "source"),
+        ("campaignMedium", "campaign", "medium"), ("campaignTerm", "campaign", "term"),
+        ("campaignContent", "campaign", "content"), ("url", "page", "url"), ("referrer", "page", "referrer"),
+    ];
+
+    public static IReadOnlyList<string> All { get; } =
+        [Affiliation, Results, Tax, Shipping, .. _lineTaxes, .. _context.Select(one => one.Target)];
+
+    /// <summary>The campaign and page that some rows provide.</summary>
+    public static ContextValue[] ReadContext(IReadOnlyList<Record> rows) =>
+    [
+        .. from one in _context
+           let value = rows.First(one.Target)
+           where value is not null
+           select new ContextValue(one.Parent, one.Name, value),
+    ];
+
+    /// <summary>Writes values into the open context of an event.</summary>
+    public static void WriteContext(Utf8JsonWriter to, IReadOnlyList<ContextValue> values)
+    {
+        foreach (var parent in values.GroupBy(value => value.Parent))
+        {
+            to.WriteStartObject(parent.Key);
+            foreach (var value in parent)
+            {
+                to.WriteString(value.Name, value.Text);
+            }
+
+            to.WriteEndObject();
+        }
+    }
+
+    /// <summary>Writes affiliation, tax and shipping into the open properties of an order.</summary>
+    public static void WriteOrder(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<Record> rows)
+    {
+        var tax = order.Tax is null ? ReadAmount(rows, Tax) ?? ReadLineTax(order) : null;
+        var shipping = order.Shipping is null ? ReadAmount(rows, Shipping) : null;
+        EventJson.Write(to, "affiliation", rows.First(Affiliation));
+        EventJson.Write(to, "tax", tax);
+        EventJson.Write(to, "shipping", shipping);
+
+        // Without a total, ingestion would add them to the prices.
+        if (order.Total is null && (tax > 0 || shipping > 0))
+        {
+            to.WriteNumber("total", Math.Max(0, order.Paid));
+        }
+    }
+
+    /// <summary>A number of 0 or more; null if the row has none.</summary>
+    public static decimal? ReadNumber(Record row, string target)
+    {
+        if (row[target] is not { } text)
+        {
+            return null;
+        }
+
+        // A file whose prices are whole numbers has not shown its decimal sign.
+        var point = row.Table.Point;
+        if ((NumberText.TryRead(text, point, out var number)
+                || NumberText.TryRead(text, point == '.' ? ',' : '.', out number))
+            && number is >= 0 and <= int.MaxValue)
+        {
+            return number;
+        }
+
+        row.Table.Ignore(target);
+        return null;
+    }
+
+    // An order's amount is repeated in each row, or split into parts that differ.
+    private static decimal? ReadAmount(IReadOnlyList<Record> rows, string target)
+    {
+        if (rows.With(target) is null)
+        {
+            return null;
+        }
+
+        var parts = rows.Select(row => ReadNumber(row, target)).OfType<decimal>().ToArray();
+        return parts.Distinct().Count() switch { 0 => null, 1 => parts[0], _ => parts.Sum() };
+    }
+
+    private static decimal? ReadLineTax(ShopOrder order)
+    {
+        var parts = _lineTaxes.SelectMany(target => order.Sold.Select(line => ReadNumber(line.Row, target)))
+            .OfType<decimal>().ToArray();
+        return parts.Length > 0 ? parts.Sum() : null;
+    }
+}
+
+/// <summary>A text in an event's context, such as <c>campaign.source</c>.</summary>
+public sealed record ContextValue(string Parent, string Name, string Text);

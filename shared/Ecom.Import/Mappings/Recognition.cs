@@ -1,0 +1,104 @@
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>Finds out by its columns what a table is.</summary>
+public static class Recognition
+{
+    private const int MostNamed = 20;
+    private const int LongestNamed = 40;
+
+    /// <summary>The tables of some files with their mappings.</summary>
+    /// <param name="files">Tables of each file; of several in one file those that nobody knows are left out.</param>
+    /// <param name="own">The user's mappings, which come before those of known exports.</param>
+    /// <exception cref="SetupException">Nothing in a file is known; the message names its columns.</exception>
+    public static IReadOnlyList<MappedTable> Of(
+        IReadOnlyList<IReadOnlyList<Table>> files, IReadOnlyList<Mapping> own)
+    {
+        var mapped = new List<MappedTable>();
+        foreach (var tables in files)
+        {
+            var known = tables
+                .Select(table => (Table: table, Found: Find(table, own)
+                    ?? Find(table, [.. MappingFile.Presets.Where(mapping => !mapping.IsCommon)])
+                    ?? Find(table, [.. MappingFile.Presets.Where(mapping => mapping.IsCommon)])))
+                .Where(table => table.Found is not null).ToArray();
+            if (known.Length == 0)
+            {
+                throw Unknown(tables, own);
+            }
+
+            foreach (var (table, found) in known)
+            {
+                mapped.Add(new MappedTable(table, found!.Value.Mapping, found.Value.Row, mapped.Count));
+            }
+        }
+
+        return mapped;
+    }
+
+    // The header may stand below a title. A mapping that asks for more columns knows the file better.
+    private static (Mapping Mapping, int Row)? Find(Table table, IReadOnlyList<Mapping> mappings)
+    {
+        (Mapping Mapping, int Row)? best = null;
+        var most = 0;
+        foreach (var (row, cells) in table.Head.Index())
+        {
+            var columns = ColumnName.Places(cells, mappings.All(mapping => mapping.IsCommon)).Keys.ToHashSet();
+            foreach (var mapping in mappings)
+            {
+                if (Missing(mapping, columns).Count == 0
+                    && !mapping.Unless.Any(column => columns.Contains(ColumnName.Plain(column)))
+                    && NamedColumns(mapping).Count(columns.Contains) is var named
+                    && named > most)
+                {
+                    (best, most) = ((mapping, row), named);
+                }
+            }
+        }
+
+        return best;
+    }
+
+    private static List<string> Missing(Mapping mapping, HashSet<string> columns) =>
+        mapping.KnownBy.Count > 0
+            ? [.. mapping.KnownBy.Where(column => !column.Names.Any(name => columns.Contains(ColumnName.Plain(name))))
+                .Select(column => column.Names[0])]
+            : [.. IdentifyingColumns(mapping)
+                .Where(field => !field.Names.SelectMany(name => name.Split(Columns.Join))
+                    .Any(name => IsThere(mapping, columns, name)))
+                .Select(field => field.Names[0])];
+
+    private static IEnumerable<Columns> IdentifyingColumns(Mapping mapping) =>
+        mapping.Fields.Where(field => !OptionalFields.All.Contains(field.Key)).Select(field => field.Value);
+
+    // Columns that unpacking makes are not in the file.
+    private static bool IsThere(Mapping mapping, HashSet<string> columns, string name) =>
+        columns.Contains(ColumnName.Plain(name)) || UnpackedReader.IsPart(name)
+        || mapping.Packed?.In.Names.Any(column => name.StartsWith(column + ".", StringComparison.Ordinal)) == true;
+
+    private static IEnumerable<string> NamedColumns(Mapping mapping) =>
+        IdentifyingColumns(mapping).Concat(mapping.KnownBy).SelectMany(field => field.Names)
+            .SelectMany(name => name.Split(Columns.Join)).Select(ColumnName.Plain).Distinct();
+
+    private static SetupException Unknown(IReadOnlyList<Table> tables, IReadOnlyList<Mapping> own)
+    {
+        var table = tables[0];
+        var header = table.Head.MaxBy(row => row.Count(cell => cell.Length > 0)) ?? [];
+        var columns = header.Select(ColumnName.Plain).ToHashSet();
+        var nearest = own.Concat(MappingFile.Presets)
+            .Select(mapping => (Mapping: mapping, Missing: Missing(mapping, columns)))
+            .Where(one => one.Missing.Count > 0)
+            .MinBy(one => (
+                (double)one.Missing.Count / Math.Max(1, Math.Max(one.Mapping.KnownBy.Count, 4)), one.Mapping.IsCommon));
+        var hint = own.Count > 0 || nearest.Missing.Count <= nearest.Mapping.KnownBy.Count / 2
+            ? $" For {nearest.Mapping.Title ?? nearest.Mapping.Name} it lacks {string.Join(", ", nearest.Missing)}."
+            : "";
+        var named = string.Join(", ", header.Where(cell => cell.Length > 0).Take(MostNamed)
+            .Select(cell => cell[..Math.Min(cell.Length, LongestNamed)]));
+        return new SetupException(
+            $"{table.Name}: its columns are those of no known export.{hint} It has: {named}. Known are "
+            + $"{string.Join("; ", MappingFile.Presets.Select(mapping => mapping.Title))}. For any other file --map "
+            + "says what the columns mean: see docs/connect/importing.md.");
+    }
+}

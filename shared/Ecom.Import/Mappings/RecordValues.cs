@@ -1,0 +1,118 @@
+using System.Collections.Frozen;
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>Reads the values of records as numbers, times and answers; what cannot be read is a fault.</summary>
+public static class RecordValues
+{
+    private static readonly FrozenDictionary<string, bool> _flags = new (string Words, bool Flag)[]
+    {
+        ("yes true 1 y on active enabled published visible subscribed confirmed ja j wahr aktiv oui vrai actif "
+            + "si activo verdadero attivo vero actief waar tak prawda aktywny sim ativo verdadeiro", true),
+        ("no false 0 n off inactive disabled unpublished hidden unsubscribed nein falsch inaktiv non faux inactif "
+            + "inactivo falso inattivo nee inactief onwaar nie falsz nieaktywny nao inativo", false),
+    }.SelectMany(row => row.Words.Split(' ').Select(word => KeyValuePair.Create(word, row.Flag)))
+        .ToFrozenDictionary();
+
+    /// <summary>A number; null if nothing is stated or it cannot be read.</summary>
+    public static decimal? Number(this Record row, string target, Faults faults)
+    {
+        if (row[target] is not { } text)
+        {
+            return null;
+        }
+
+        if (NumberText.TryRead(text, row.Table.Point, out var number))
+        {
+            return number;
+        }
+
+        faults.Add(row, $"{target} '{text}' is not a number");
+        return null;
+    }
+
+    /// <summary>A time; null if nothing is stated or it cannot be read.</summary>
+    public static DateTimeOffset? Time(this Record row, string target, Faults faults)
+    {
+        if (row[target] is not { } text)
+        {
+            return null;
+        }
+
+        if (TimeText.TryRead(text, row.Table.Dates, row.Table.Zone, out var time))
+        {
+            return time;
+        }
+
+        faults.Add(row, $"{target} '{text}' is not a date");
+        return null;
+    }
+
+    /// <summary>Yes or no; null if neither is stated.</summary>
+    public static bool? Flag(this Record row, string target) =>
+        row[target] is { } text && _flags.TryGetValue(PlainLetters.Of(CellWords.AsCode(text)), out var flag)
+            ? flag : null;
+
+    /// <summary>Yes or no; what is neither is a fault.</summary>
+    public static bool? Flag(this Record row, string target, Faults faults)
+    {
+        var flag = row.Flag(target);
+        if (flag is null && row[target] is { } text)
+        {
+            faults.Add(row, $"{target} '{text}' is neither yes nor no; a mapping says what it means");
+        }
+
+        return flag;
+    }
+
+    /// <summary>ISO 4217 code of the amounts in a row; null: the shop's.</summary>
+    public static string? Currency(this Record row) => row.Table.CurrencyOf(row[Targets.Currency]);
+
+    /// <summary>ISO 4217 code of the amounts in some rows; null: the shop's.</summary>
+    public static string? Currency(this IReadOnlyList<Record> rows) =>
+        (rows.With(Targets.Currency) ?? rows[0]).Currency();
+
+    /// <summary>The first row that states a field; null if none does.</summary>
+    public static Record? With(this IReadOnlyList<Record> rows, string target)
+    {
+        // Most files lack most fields.
+        if (rows[0].Table == rows[^1].Table && !rows[0].Table.Has(target))
+        {
+            return null;
+        }
+
+        foreach (var row in rows)
+        {
+            if (row[target] is not null)
+            {
+                return row;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>What the first row says that states a field; null if none does.</summary>
+    public static string? First(this IReadOnlyList<Record> rows, string target) => rows.With(target)?[target];
+
+    /// <summary>The number of the first row that states a field.</summary>
+    public static decimal? Number(this IReadOnlyList<Record> rows, string target, Faults faults) =>
+        rows.With(target)?.Number(target, faults);
+
+    /// <summary>An amount of an order: said in one row or again in each, or in parts that differ.</summary>
+    public static decimal? Amount(this IReadOnlyList<Record> rows, string target, Faults faults)
+    {
+        if (rows.With(target) is not { } first)
+        {
+            return null;
+        }
+
+        var isSame = rows.All(row => row[target] is not { } text || text == first[target]);
+        return isSame ? first.Number(target, faults) : rows.Sum(row => row.Number(target, faults) ?? 0);
+    }
+
+    /// <summary>The time of the first row that states a field.</summary>
+    public static DateTimeOffset? Time(this IReadOnlyList<Record> rows, string target, Faults faults) =>
+        rows.With(target)?.Time(target, faults);
+}

@@ -1,0 +1,53 @@
+using System.Globalization;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>Ids that a spreadsheet took for numbers: "17850.0", "5.36365E5", or "4.00638E+12", which is lost.</summary>
+public static class SpreadsheetId
+{
+    // What stands where a formula failed, in English, German, French and Spanish spreadsheets.
+    private static readonly HashSet<string> _errors = new(
+        ("#DIV/0! #REF! #VALUE! #NAME? #NUM! #NULL! #SPILL! #ERROR! #BEZUG! #WERT! #ZAHL! #VALEUR! #NOM? #NOMBRE! "
+            + "#¡DIV/0! #¡REF! #¡VALOR! #¿NOMBRE? #¡NUM!").Split(' '),
+        StringComparer.Ordinal);
+
+    /// <returns>Null, or why the id cannot be had again.</returns>
+    public static string? Repair(ref ReadOnlySpan<char> id)
+    {
+        if (id is ['#', .., '!' or '?'] && _errors.Contains(id.ToString()))
+        {
+            return $"the id {id} is an error of a spreadsheet's formula";
+        }
+
+        var point = id.IndexOfAny('.', ',');
+        if (point <= 0 || id[..point].ContainsAnyExceptInRange('0', '9'))
+        {
+            return null;
+        }
+
+        var fraction = id[(point + 1)..];
+        if (fraction is "0")
+        {
+            id = id[..point];
+            return null;
+        }
+
+        var exponent = fraction.IndexOfAny('e', 'E');
+        if (exponent <= 0 || point != 1 || fraction[..exponent].ContainsAnyExceptInRange('0', '9')
+            || !int.TryParse(fraction[(exponent + 1)..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture,
+                out var zeros))
+        {
+            return null;
+        }
+
+        // Fewer digits than the number has: the rest were dropped when the file was saved.
+        if (zeros > exponent)
+        {
+            return $"the id {id} was shortened by a spreadsheet; export it as text";
+        }
+
+        id = string.Create(
+            CultureInfo.InvariantCulture, $"{decimal.Parse(id, NumberStyles.Float, CultureInfo.InvariantCulture):0}");
+        return null;
+    }
+}

@@ -1,0 +1,93 @@
+namespace Ecom.Import.Mappings;
+
+/// <summary>The fields that a mapping may name: what the platform understands of a shop's files.</summary>
+public static class Targets
+{
+    public const string Order = "order";
+    public const string Time = "time";
+    public const string Status = "status";
+    public const string Event = "event";
+    public const string Currency = "currency";
+    public const string Customer = "customer";
+    public const string CustomerKey = "customerKey";
+    public const string Email = "email";
+    public const string Visitor = "visitor";
+    public const string Country = "country";
+    public const string Product = "product";
+    public const string Name = "name";
+    public const string Group = "group";
+    public const string Quantity = "quantity";
+    public const string Price = "price";
+    public const string LinePrice = "linePrice";
+    public const string Payment = "payment";
+    public const string Discount = "discount";
+    public const string DiscountPercent = "lineDiscountPercent";
+
+    public const string PaymentStatus = "paymentStatus";
+
+    /// <summary>What a row is: "refund" for goods on a credit note, "none" for postage or an offer.</summary>
+    public const string Type = "type";
+
+    /// <summary>Pieces of a line that came back.</summary>
+    public const string Returned = "returned";
+
+    /// <summary>Yes or no, or when the order or line was cancelled.</summary>
+    public const string Cancelled = "cancelled";
+
+    /// <summary>What else is said of a custom event, as a JSON object.</summary>
+    public const string Properties = "properties";
+
+    /// <summary>Begins a field that becomes an attribute of the product.</summary>
+    public const string Attribute = "attribute.";
+
+    /// <summary>Begins a field that becomes a trait of the customer.</summary>
+    public const string Trait = "trait.";
+
+    private static readonly string[] _texts =
+    [
+        Order, Status, Event, Currency, Customer, CustomerKey, Email, Visitor, Country, Product, Name, Group, Payment,
+        Type, Cancelled, PaymentStatus, "phone", "region", "city", "gender", "birthday", "marketing", "ip", "session",
+        "device", "coupon", "brand", "category", "variant", "available", "active", "cardFingerprint", "cardScheme",
+        "cardCountry", "billingCountry", "shippingCountry", "billingAddress", "shippingAddress", "terminal",
+        "succeeded", "cardBin", "cardFunding", "avsResult", "cvcResult", "threeDsResult", "disputed", "disputeReason",
+        "query", "path", "recommendation", Properties, .. OptionalFields.All,
+    ];
+
+    private static readonly HashSet<string> _numbers = new(StringComparer.Ordinal)
+    {
+        Quantity, Price, LinePrice, "lineDiscount", DiscountPercent, "lineShipping", "lineTax", "listPrice", "cost",
+        Returned, "total", "subtotal", "shipping", "tax", Discount, "refunded", "stock", "amount", "rating", "position",
+        "giftCardAmount",
+    };
+
+    private static readonly string[] _counts = [Quantity, Returned, DiscountPercent, "stock", "rating", "position"];
+
+    private static readonly HashSet<string> _times = new(StringComparer.Ordinal)
+    {
+        Time, "refundTime", "disputeTime", "registered", "from", "until",
+    };
+
+    private static readonly HashSet<string> _ids = new(StringComparer.Ordinal)
+    {
+        Order, Customer, CustomerKey, Visitor, Product, Group, Payment, "session",
+    };
+
+    public static IEnumerable<string> All => [.. _texts, .. _numbers, .. _times];
+
+    public static bool IsNumber(string target) => _numbers.Contains(target);
+
+    /// <summary>Whether the field is an amount of money.</summary>
+    public static bool IsMoney(string target) => IsNumber(target) && !_counts.Contains(target);
+
+    /// <summary>Whether the field says what a line cost.</summary>
+    public static bool IsPrice(string target) => target is Price or LinePrice;
+
+    public static bool IsTime(string target) => _times.Contains(target);
+
+    /// <summary>Whether the field names something: then a spreadsheet must not have made a number of it.</summary>
+    public static bool IsId(string target) => _ids.Contains(target);
+
+    public static bool IsKnown(string target) =>
+        IsNumber(target) || IsTime(target) || _texts.Contains(target)
+        || target.StartsWith(Attribute, StringComparison.Ordinal) || target.StartsWith(Trait, StringComparison.Ordinal);
+}

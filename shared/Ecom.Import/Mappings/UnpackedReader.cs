@@ -1,0 +1,205 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Mappings;
+
+/// <summary>Splits an order with all its lines in one row into a row for each.</summary>
+/// <remarks>
+/// What a line's form names stands in columns behind the others, called as in the form: <c>{quantity}</c>. Parts of
+/// JSON are called by column and path: <c>Items.sku</c>.
+/// </remarks>
+public sealed class UnpackedReader : CellReader
+{
+    private const string ColumnEnd = "\u001f";
+
+    // "2", "1.250,00"; of money also "EUR 5" and "5.00 €". Nothing where the line says nothing.
+    private const string Number = "[-+]?[0-9][0-9.,']*";
+    private const string Unit = @"(?:(?-i:[A-Z]{3})|\p{Sc})?";
+
+    private readonly TableReader _rows;
+    private readonly PackedLines _packed;
+    private readonly int[] _columns;
+    private readonly Regex? _line;
+    private readonly string[] _added;
+    private readonly int _width;
+    private readonly bool _isSpread;
+    private readonly Queue<string?[]> _waiting = new();
+
+    /// <param name="rows">The rows as they stand.</param>
+    /// <param name="packed">How lines lie in them.</param>
+    /// <param name="columns">Places of the columns that hold lines.</param>
+    /// <param name="width">Columns of the table.</param>
+    /// <param name="added">Names of the columns that are added, from <see cref="AddedColumns"/>.</param>
+    public UnpackedReader(TableReader rows, PackedLines packed, int[] columns, int width, string[] added)
+    {
+        (_rows, _packed, _columns, _width, _added) = (rows, packed, columns, width, added);
+        _line = packed.Line is { } line ? FormOf(line) : null;
+        _isSpread = IsSpread(packed);
+    }
+
+    /// <summary>Whether each line of an order has a column of its own, such as line_item_1 and line_item_2.</summary>
+    public static bool IsSpread(PackedLines packed) => packed.In.Names is [[.., '*']];
+
+    /// <summary>Whether a name is that of a part of a packed line, such as "{sku}".</summary>
+    public static bool IsPart(string name) => name is ['{', _, .., '}'];
+
+    /// <summary>Columns that unpacking adds.</summary>
+    public static string[] AddedColumns(Mapping mapping)
+    {
+        if (mapping.Packed is not { } packed)
+        {
+            return [];
+        }
+
+        return packed.Line is { } line
+            ? [.. Regex.Matches(line, @"\{(\w+)\}").Select(found => found.Value)]
+            : packed.Between is not null ? []
+            : [.. mapping.Fields.Values.SelectMany(columns => columns.Names)
+                .Where(name => name.StartsWith(packed.In.Names[0] + ".", StringComparison.Ordinal)).Distinct()];
+    }
+
+    public override bool Read()
+    {
+        if (_waiting.TryDequeue(out var next))
+        {
+            Cells = next;
+            return true;
+        }
+
+        if (!_rows.Read())
+        {
+            return false;
+        }
+
+        (Line, Fault) = (_rows.Line, _rows.Fault);
+        var row = new string?[_width + _added.Length];
+        for (var column = 0; column < _width; column++)
+        {
+            row[column] = _rows[column].ToString();
+        }
+
+        foreach (var line in _packed.Between is { } between ? Split(row, between)
+            : _isSpread ? Split(row, ColumnEnd) : ReadJson(row))
+        {
+            _waiting.Enqueue(line);
+        }
+
+        Cells = _waiting.Count > 0 ? _waiting.Dequeue() : row;
+        return true;
+    }
+
+    public override void Dispose() => _rows.Dispose();
+
+    private IEnumerable<string?[]> ReadJson(string?[] row)
+    {
+        IReadOnlyList<Dictionary<string, string>> parts;
+        try
+        {
+            parts = row[_columns[0]] is { Length: > 0 } text ? JsonCells.Of(JsonElement.Parse(text)) : [];
+        }
+        catch (JsonException)
+        {
+            Fault = $"'{_packed.In.Names[0]}' holds no JSON";
+            return [];
+        }
+
+        return parts.Select(part =>
+        {
+            var line = row.ToArray();
+            foreach (var (index, name) in _added.Index())
+            {
+                line[_width + index] = part.GetValueOrDefault(name[(_packed.In.Names[0].Length + 1)..]);
+            }
+
+            return line;
+        });
+    }
+
+    private List<string?[]> Split(string?[] row, string between)
+    {
+        if (_isSpread)
+        {
+            row[_columns[0]] = string.Join(between, _columns.Select(column => row[column]).Where(text => text != ""));
+        }
+
+        var columns = _isSpread ? _columns[..1] : _columns;
+        var parts = Array.ConvertAll(
+            columns, column => Whole(row[column]!.Split(between, StringSplitOptions.TrimEntries), between));
+        var count = parts.Max(one => one[^1].Length == 0 ? one.Length - 1 : one.Length);
+        if (Array.Exists(parts, one => one.Length < count))
+        {
+            Fault = $"the columns {string.Join(" and ", _packed.In.Names)} hold different numbers of parts";
+            return [];
+        }
+
+        var lines = new List<string?[]>(count);
+        for (var at = 0; at < count; at++)
+        {
+            var line = row.ToArray();
+            foreach (var (index, column) in columns.Index())
+            {
+                line[column] = parts[index][at];
+            }
+
+            if (_line is not null && line[_columns[0]] is { Length: > 0 } text)
+            {
+                var found = _line.Match(text);
+                Fault = found.Success ? Fault : $"'{text}' has not the form '{_packed.Line}'";
+                foreach (var (index, name) in _added.Index())
+                {
+                    line[_width + index] = found.Groups[name.Trim('{', '}')].Value;
+                }
+            }
+
+            lines.Add(line);
+        }
+
+        return lines;
+    }
+
+    // A name may hold the comma that stands between lines: what has not the form belongs to the line before.
+    private string[] Whole(string[] parts, string between)
+    {
+        if (_line is null || !between.StartsWith(','))
+        {
+            return parts;
+        }
+
+        var whole = new List<string>(parts.Length);
+        foreach (var part in parts)
+        {
+            if (whole.Count > 0 && part.Length > 0 && !_line.IsMatch(part))
+            {
+                whole[^1] += between + part;
+            }
+            else
+            {
+                whole.Add(part);
+            }
+        }
+
+        return [.. whole];
+    }
+
+    private static string FormOfPart(string field) =>
+        Targets.IsMoney(field) ? $@"(?:{Unit}\s?{Number}\s?{Unit})?"
+            : Targets.IsNumber(field) ? $"(?:{Number})?" : ".*?";
+
+    // "{quantity} x {product}": names take as little as possible, {} is anything, blanks are any number of blanks.
+    private static Regex FormOf(string line)
+    {
+        var expression = new StringBuilder("^");
+        foreach (var part in Regex.Split(line, @"(\{\w*\}|\s+)").Where(part => part.Length > 0))
+        {
+            expression.Append(part is "{}" ? ".*?"
+                : IsPart(part) ? $"(?<{part[1..^1]}>{FormOfPart(part[1..^1])})"
+                : string.IsNullOrWhiteSpace(part) ? @"\s*"
+                : Regex.Escape(part));
+        }
+
+        return new Regex(
+            expression.Append('$').ToString(), RegexOptions.NonBacktracking | RegexOptions.IgnoreCase);
+    }
+}

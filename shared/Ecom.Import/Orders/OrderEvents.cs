@@ -1,0 +1,141 @@
+using System.Text.Json;
+using Ecom.Import.Events;
+using Ecom.Import.Mappings;
+
+namespace Ecom.Import.Orders;
+
+/// <summary>Orders as events: the sale, goods that came back, and money that was paid back.</summary>
+public sealed class OrderEvents(EventJson json)
+{
+    /// <summary>Stands for goods of which a file states the price and nothing else.</summary>
+    public const string UnnamedGoods = "unnamed-goods";
+
+    /// <summary>The events of an order; none if nothing was sold and nothing came back.</summary>
+    public IEnumerable<PreparedEvent> Of(ShopOrder order, IReadOnlyList<Record> rows)
+    {
+        if (order.IsSold)
+        {
+            yield return json.Write("Order Completed", $"{order.Source}-{order.Id}", order.PlacedAt, order.Actor, to =>
+            {
+                to.WriteString("order_id", order.Id);
+                WriteOrder(to, order);
+                WriteLines(to, order, order.Sold);
+            }, to => OptionalFields.WriteOrder(to, order, rows)) with
+            {
+                Lines = order.Sold.Count,
+                Rows = RowsOf(order.Sold, rows),
+            };
+        }
+
+        if (order.Returned.Count > 0)
+        {
+            yield return WriteReturn(order, rows);
+        }
+
+        // Of an order that came in another file, ingestion knows what it was.
+        if ((order.IsSold && order.PaidBack is not null) || order is { IsOfOrder: true, Returned.Count: 0 })
+        {
+            var (id, at) = ($"{order.Source}-refund-{order.Id}", order.RefundedAt ?? order.PlacedAt);
+            yield return json.Write("Order Refunded", id, at, order.Actor, to =>
+            {
+                to.WriteString("refund_id", $"{order.Id}-refund");
+                to.WriteString("order_id", order.Id);
+                EventJson.Write(to, "currency", order.Currency);
+                EventJson.Write(to, "total", order.PaidBack);
+                if (order.IsPaidBackInFull && order.Sold.Count > 0)
+                {
+                    WriteLines(to, order, order.Sold);
+                }
+            }) with
+            {
+                Rows = RowsOf([], rows),
+            };
+        }
+    }
+
+    /// <summary>Takes back an order that an earlier export may have had as a sale; null if it has no time.</summary>
+    public Cancellation? Cancel(IReadOnlyList<Record> rows, Actor actor)
+    {
+        // Faults don't count: what came to nothing is left out in any case.
+        if (rows.Time(Targets.Time, new Faults()) is not { } at)
+        {
+            return null;
+        }
+
+        var (source, id) = (rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name, rows[0].Key);
+        return new Cancellation(
+            EventJson.MessageId($"{source}-{id}"),
+            json.Write("Order Cancelled", $"{source}-cancel-{id}", at, actor, to => to.WriteString("order_id", id)));
+    }
+
+    // Goods that came back on a document of their own name no order.
+    private PreparedEvent WriteReturn(ShopOrder order, IReadOnlyList<Record> rows)
+    {
+        var isOwn = order.IsReturnDocument;
+        var id = isOwn ? order.Id : $"{order.Id}-return";
+        var at = order.ReturnedAt ?? order.PlacedAt;
+        return json.Write("Order Refunded", $"{order.Source}-{id}", at, order.Actor, to =>
+        {
+            to.WriteString("refund_id", id);
+            EventJson.Write(to, "order_id", isOwn ? null : order.Id);
+            EventJson.Write(to, "currency", order.Currency);
+            EventJson.Write(to, "country", order.Country);
+            WriteLines(to, order, order.Returned);
+        }) with
+        {
+            Lines = order.ReturnedLines,
+            Rows = RowsOf(order.Returned, rows),
+        };
+    }
+
+    private static void WriteOrder(Utf8JsonWriter to, ShopOrder order)
+    {
+        EventJson.Write(to, "currency", order.Currency);
+        EventJson.Write(to, "country", order.Country);
+        EventJson.Write(to, "coupon", order.Coupon);
+        EventJson.Write(to, "total", order.Total);
+        EventJson.Write(to, "subtotal", order.Subtotal);
+        EventJson.Write(to, "discount", order.Discount);
+        EventJson.Write(to, "shipping", order.Shipping);
+        EventJson.Write(to, "tax", order.Tax);
+    }
+
+    /// <summary>Writes lines of an order as <c>products</c>.</summary>
+    internal static void WriteLines(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines)
+    {
+        to.WriteStartArray("products");
+        if (!order.HasLines)
+        {
+            to.WriteStartObject();
+            to.WriteString("product_id", UnnamedGoods);
+            to.WriteNumber("price", order.Goods);
+            to.WriteNumber("quantity", 1);
+            to.WriteEndObject();
+        }
+
+        foreach (var line in lines)
+        {
+            to.WriteStartObject();
+            to.WriteString("product_id", line.Product);
+            to.WriteNumber("price", decimal.Round(line.Price, 4));
+            to.WriteNumber("quantity", (long)line.Quantity);
+            EventJson.Write(to, "list_price", line.ListPrice >= line.Price ? line.ListPrice : null);
+            EventJson.Write(to, "cost", line.Cost);
+            to.WriteEndObject();
+        }
+
+        to.WriteEndArray();
+    }
+
+    private static SourceRow[] RowsOf(IReadOnlyList<ShopLine> lines, IReadOnlyList<Record> rows)
+    {
+        var ordered = lines.Select(line => line.Row).ToHashSet();
+        ordered.UnionWith(rows);
+        return [.. ordered.Select(row => new SourceRow(row.Table.Number, row.Line))];
+    }
+}
+
+/// <summary>An order that a file has as cancelled.</summary>
+/// <param name="Sale">Message id under which it was sent, if it ever was.</param>
+/// <param name="Event">What takes it back.</param>
+public sealed record Cancellation(string Sale, PreparedEvent Event);

@@ -1,0 +1,167 @@
+using Ecom.Import.Customers;
+using Ecom.Import.Events;
+using Ecom.Import.Mappings;
+using Ecom.Import.Products;
+using Ecom.Import.Reading;
+
+namespace Ecom.Import.Orders;
+
+/// <summary>Decides which rows of an order count and whether it is taken, and makes its events.</summary>
+public sealed class OrderIntake(
+    People people, Catalogue catalogue, HistoryFigures figures, EventJson json, Action<PreparedEvent> add)
+{
+    private readonly OrderReader _reader = new(people, catalogue.Prices);
+    private readonly OrderEvents _events = new(json);
+
+    /// <summary>Orders that were cancelled.</summary>
+    public List<Cancellation> Cancellations { get; } = [];
+
+    /// <summary>Takes in the rows with one order number.</summary>
+    public void Add(IReadOnlyList<Record> group, Faults faults)
+    {
+        if (group[0].Key.Length == 0)
+        {
+            faults.Add(group[0], "the row has no order number");
+            return;
+        }
+
+        var rows = WithoutRepeated(group);
+        var lines = rows.Count(row => !row.IsRejected && OrderReader.IsLine(row));
+        if (rows.FirstOrDefault(row => row.IsRejected) is { } rejected)
+        {
+            figures.AddUnread(lines);
+            faults.Add(rejected, "the row cannot be read");
+            return;
+        }
+
+        if (IsOfSeveral(rows))
+        {
+            figures.AddUnread(lines);
+            faults.Add(rows[0], $"number {group[0].Key} stands for orders of several customers on several days: name "
+                + "an order by two columns, as in \"order\": \"Date + Receipt No\" of a mapping");
+            return;
+        }
+
+        var state = new OrderState(rows);
+        if (state.Status == OrderState.Nothing)
+        {
+            LeaveOut(rows, state, lines);
+            return;
+        }
+
+        if (state.Status is not (null or OrderState.Sale or OrderState.Refund))
+        {
+            figures.AddUnread(lines);
+            faults.Add(state.StatedBy!.Value.Row,
+                $"status '{state.Status}' is not known; a mapping says whether it means sale, none or refund");
+            return;
+        }
+
+        Read(rows, state, lines, faults);
+    }
+
+    private void LeaveOut(IReadOnlyList<Record> rows, OrderState state, int lines)
+    {
+        var actor = people.ActorOf(rows, $"order-{rows[0].Key}");
+        figures.AddUnsold(state.StatedBy!.Value.Word.ToLowerInvariant(), lines);
+        if (OrderState.AreCancelled(rows) && _events.Cancel(rows, actor) is { } cancellation)
+        {
+            Cancellations.Add(cancellation);
+        }
+    }
+
+    private void Read(IReadOnlyList<Record> rows, OrderState state, int lines, Faults faults)
+    {
+        var order = _reader.Read(rows, state, faults);
+        if (order.IsFree && rows[0].Table.Has(Targets.Price) && !People.Names(rows))
+        {
+            foreach (var row in rows)
+            {
+                faults.Add(row, "goods without a price that nobody bought are a change of stock, no sale");
+            }
+        }
+
+        var payment = faults.Found.Count == 0 && rows.First(Targets.Payment) is not null
+            ? PaymentJson.Attempt(json, order, rows, faults)
+            : null;
+        if (faults.Found.Count > 0)
+        {
+            figures.AddUnread(lines);
+            return;
+        }
+
+        figures.Add(order, lines);
+        figures.IdenticalLines += lines - rows.Where(OrderReader.IsLine).Distinct(Record.SameContent).Count();
+        figures.AssumedDiscounts += ReducedPrices.IsAssumed(rows, order) ? 1 : 0;
+        catalogue.Sell(order);
+        people.Facts.Learn(order.Actor.Customer, rows, order.PlacedAt);
+        foreach (var item in _events.Of(order, rows))
+        {
+            add(item with { IsOfOrder = true });
+        }
+
+        if (payment is not null)
+        {
+            add(payment);
+        }
+    }
+
+    // Tills count from 1 again each day, or year.
+    private static bool IsOfSeveral(IReadOnlyList<Record> rows)
+    {
+        var buyers = rows
+            .Select(row => (Who: row[Targets.Email] ?? row[Targets.Customer], When: row.Stated(Targets.Time)))
+            .Where(buyer => buyer is { Who: not null, When: not null } && !CellWords.IsNobody(buyer.Who))
+            .DistinctBy(buyer => buyer.Who, StringComparer.OrdinalIgnoreCase);
+        return rows[0].Table == rows[^1].Table && buyers.DistinctBy(buyer => buyer.When).Skip(1).Any();
+    }
+
+    // Exports overlap: an order that stands in several counts as the last one has it. An export in parts may end in the
+    // middle of an order: then no product stands in both.
+    private IReadOnlyList<Record> WithoutRepeated(IReadOnlyList<Record> group)
+    {
+        var rows = group;
+        var last = group[^1].Table;
+        if (group[0].Table != last && group[0].Table.Mapping.Name == last.Mapping.Name)
+        {
+            var products = group.Where(row => row.Table == last).Select(row => row[Targets.Product]).ToHashSet();
+            var isRepeated = group.Any(row => row.Table != last && products.Contains(row[Targets.Product]));
+            rows = isRepeated ? [.. group.Where(row => row.Table == last)] : group;
+        }
+
+        if (last.Mapping.Holds == RecordKind.Events)
+        {
+            rows = WithoutReloads(rows);
+        }
+
+        if (last.RepeatedRows == RepeatedRows.Drop && rows.Count > 1)
+        {
+            rows = [.. rows.Distinct(Record.SameContent)];
+        }
+
+        if (rows.Count < group.Count)
+        {
+            figures.RepeatedLines += group.Count(OrderReader.IsLine) - rows.Count(OrderReader.IsLine);
+        }
+
+        return rows;
+    }
+
+    // A page of thanks that is loaded again tells the same purchase once more.
+    private static IReadOnlyList<Record> WithoutReloads(IReadOnlyList<Record> rows)
+    {
+        var kept = new List<Record>();
+        var products = new HashSet<(string? Event, string? Product)>();
+        foreach (var source in rows.GroupBy(row => (row.Table, row.Line)))
+        {
+            var named = source.Select(row => (row[Targets.Event], row[Targets.Product])).ToArray();
+            if (!named.Any(products.Contains))
+            {
+                kept.AddRange(source);
+                products.UnionWith(named);
+            }
+        }
+
+        return kept;
+    }
+}

@@ -1,0 +1,143 @@
+using Ecom.Import.Customers;
+using Ecom.Import.Mappings;
+
+namespace Ecom.Import.Orders;
+
+/// <summary>Makes an order of its rows, whatever the layout: a row a line, heads and lines, or heads alone.</summary>
+/// <param name="people">Tells whose it is.</param>
+/// <param name="prices">Prices of products, for files whose lines have none.</param>
+public sealed class OrderReader(People people, IReadOnlyDictionary<string, decimal> prices)
+{
+    private readonly OrderLineReader _lines = new(prices);
+
+    /// <summary>Whether a row is a line of an order.</summary>
+    public static bool IsLine(Record row) =>
+        row.Table.Has(Targets.Product) && (row[Targets.Product] is not null
+            || (row[Targets.Event] != OrderState.Refund
+                && (row[Targets.Quantity] ?? row[Targets.Price] ?? row[Targets.LinePrice]) is not null));
+
+    /// <summary>The order of some rows. What is at fault with them is added to <paramref name="faults"/>.</summary>
+    public ShopOrder Read(IReadOnlyList<Record> rows, OrderState state, Faults faults)
+    {
+        var order = ReadWhole(rows, state, faults);
+        // What a single line cost is known from the order, if the file has no prices of lines.
+        return order is { HasPrices: false, Sold: [{ Amount: 0 } only], Goods: > 0 }
+            ? order with { Sold = [only with { Amount = order.Goods }] } : order;
+    }
+
+    private ShopOrder ReadWhole(IReadOnlyList<Record> rows, OrderState state, Faults faults)
+    {
+        var first = rows[0];
+        var hasLines = rows.Any(row => row.Table.Has(Targets.Product));
+        var lines = hasLines ? _lines.Read(rows, state, faults) : CreditNote(rows, faults);
+        var refunds = rows.Where(row => row[Targets.Event] == OrderState.Refund).ToArray();
+        var paid = rows.Number("total", faults) - (rows.Amount("shipping", faults) ?? 0);
+        bool IsSold(ShopLine line) => line.Quantity > 0 && !refunds.Contains(line.Row);
+        if (HasPricesOfWholeLines(rows, [.. lines.Where(IsSold)], paid))
+        {
+            lines = [.. lines.Select(line => line with { Amount = Math.Sign(line.Quantity) * line.Price })];
+        }
+
+        var sold = lines.Where(IsSold).ToArray();
+        var (returned, refunded) = ReadReturns(rows, lines, sold, refunds, state, faults);
+        var discount = Discounts.OfOrder(rows, sold, paid, faults);
+        return new ShopOrder
+        {
+            Id = first.Key,
+            Source = first.Table.Mapping.Source ?? first.Table.Mapping.Name,
+            PlacedAt = Earliest(refunds.Length > 0 ? [.. rows.Except(refunds).DefaultIfEmpty(first)] : rows, faults),
+            Actor = people.ActorOf(rows, $"order-{first.Key}"),
+            Sold = [.. sold.Where(line => line.Amount >= 0)],
+            Returned = returned,
+            ReturnedAt = returned.Length > 0 ? Earliest([.. returned.Select(line => line.Row)], faults) : null,
+            HasLines = hasLines || returned.Length > 0,
+            HasPrices = rows.Any(row => row.Table.Has(Targets.Price) || row.Table.Has(Targets.LinePrice)),
+            IsOfOrder = refunds.Length > 0,
+            IsRefunded = state.Status == OrderState.Refund || (refunds.Length > 0 && returned.Length == 0),
+            Refunded = refunded,
+            RefundedAt = rows.Time("refundTime", faults),
+            Currency = rows.Currency(),
+            Country = rows.First(Targets.Country),
+            Coupon = rows.First("coupon"),
+            Total = rows.Number("total", faults),
+            Subtotal = rows.Number("subtotal", faults),
+            // A line with a price below zero is a voucher.
+            Discount = sold.Any(line => line.Amount < 0)
+                ? (discount ?? 0) - sold.Sum(line => Math.Min(0, line.Amount))
+                : discount,
+            Shipping = rows.Amount("shipping", faults) ?? Sum(rows, "lineShipping", faults),
+            Tax = rows.Amount("tax", faults) ?? Sum(rows, "lineTax", faults),
+        };
+    }
+
+    // What came back, and what the order says was paid back.
+    private static (ShopLine[] Returned, decimal? Refunded) ReadReturns(IReadOnlyList<Record> rows, ShopLine[] lines,
+        ShopLine[] sold, Record[] refunds, OrderState state, Faults faults)
+    {
+        ShopLine[] returned =
+        [
+            .. lines.Where(line => line.Quantity < 0 || refunds.Contains(line.Row) || state.IsReturned(line.Row))
+                .Select(line => line with { Quantity = Math.Abs(line.Quantity) }),
+            .. sold.Where(line => !state.IsReturned(line.Row)).Select(line => PartOf(line, faults)).OfType<ShopLine>(),
+        ];
+        // Some shops state it as what it does to their accounts.
+        var refunded = rows.Amount("refunded", faults) is { } stated ? Math.Abs(stated) : (decimal?)null;
+        var worth = returned.Sum(line => line.Amount);
+        if (refunded > 0 && refunded < worth)
+        {
+            // Goods may be taken back for less than they cost.
+            returned = [.. returned.Select(line => line with { Amount = line.Amount * refunded.Value / worth })];
+        }
+
+        return (returned, refunded);
+    }
+
+    // What is called the price is that of all pieces if the total says so, and no discount explains that total.
+    private static bool HasPricesOfWholeLines(IReadOnlyList<Record> rows, ShopLine[] sold, decimal? paid) =>
+        paid > 0 && paid == sold.Sum(line => line.Price) && sold.Sum(line => line.Amount) - paid is > 0 and var gap
+        && Discounts.OfOrder(rows, sold, paid, new Faults()) != gap;
+
+    // Of a credit note without lines only the amount is known.
+    private static ShopLine[] CreditNote(IReadOnlyList<Record> rows, Faults faults) =>
+        rows.Number("total", faults) is not { } total || (total >= 0 && rows.First(Targets.Type) != OrderState.Refund)
+            ? []
+            :
+            [
+                new ShopLine
+                {
+                    Row = rows[0], Product = OrderEvents.UnnamedGoods, Quantity = -1, Amount = Math.Abs(total),
+                },
+            ];
+
+    // A column may say how many pieces of a line came back.
+    private static ShopLine? PartOf(ShopLine line, Faults faults) =>
+        line.Row.Number(Targets.Returned, faults) is { } pieces && pieces != 0
+            ? line with { Quantity = Math.Abs(pieces), Amount = line.Price * Math.Abs(pieces) } : null;
+
+    private static DateTimeOffset Earliest(IReadOnlyList<Record> rows, Faults faults)
+    {
+        DateTimeOffset? earliest = null;
+        string? last = null;
+        foreach (var row in rows)
+        {
+            // The lines of an order mostly have one time.
+            var text = row.Stated(Targets.Time);
+            if (text is not null && !ReferenceEquals(text, last) && row.Time(Targets.Time, faults) is { } time)
+            {
+                earliest = earliest is null || time < earliest ? time : earliest;
+            }
+
+            last = text;
+        }
+
+        if (earliest is null && faults.Found.Count == 0)
+        {
+            faults.Add(rows[0], "the order has no time");
+        }
+
+        return earliest ?? default;
+    }
+
+    private static decimal? Sum(IReadOnlyList<Record> rows, string target, Faults faults) =>
+        rows.Any(row => row[target] is not null) ? rows.Sum(row => row.Number(target, faults) ?? 0) : null;
+}

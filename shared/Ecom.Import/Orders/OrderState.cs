@@ -1,0 +1,92 @@
+using System.Buffers;
+using Ecom.Import.Mappings;
+
+namespace Ecom.Import.Orders;
+
+/// <summary>What the words in an order's rows say of it, and of each line if they differ.</summary>
+public sealed class OrderState
+{
+    public const string Sale = "sale";
+    public const string Nothing = "none";
+    public const string Refund = "refund";
+
+    private static readonly SearchValues<char> _never = SearchValues.Create("0-:./ T");
+
+    private static readonly HashSet<string> _failed = new(
+        new[]
+        {
+            "failed", "payment failed", "voided", "void", "expired", "declined", "denied", "rejected", "refused",
+            "canceled", "cancelled", "payment error", "authorization failed", "fehlgeschlagen", "abgelehnt",
+            "zahlung fehlgeschlagen", "storniert", "abgebrochen", "refusée", "échoué", "annulé", "annulée", "rechazado",
+            "cancelado", "fallido", "rifiutato", "annullato", "geweigerd", "geannuleerd", "odrzucone", "anulowane",
+            "recusado",
+        }.Select(ColumnName.Plain));
+
+    // Unlike what is pending or has failed, these never become a sale.
+    private static readonly HashSet<string> _cancelled = new(
+        ("cancel canceled cancelled wc-cancelled void voided storniert storno abgebrochen annulliert annulé annulée "
+            + "cancelado cancelada anulado anulada annullato annullata geannuleerd anulowane anulowano")
+            .Split(' ').Select(ColumnName.Plain));
+
+    private readonly bool _isByLine;
+
+    public OrderState(IReadOnlyList<Record> rows)
+    {
+        var statuses = rows.Where(OrderReader.IsLine).Select(StatusOf).Distinct().ToArray();
+        _isByLine = statuses.Length > 1 && !statuses.Contains(null) && rows[0].Table == rows[^1].Table
+            && statuses.All(status => status is Sale or Nothing or Refund);
+        var unsold = rows.All(IsNothing) ? rows[0] : null;
+        // One word that nobody knows leaves the whole order open.
+        var stating = rows.FirstOrDefault(row => StatusOf(row) is not (null or Sale or Nothing or Refund))
+            ?? rows.FirstOrDefault(row => StatusOf(row) is not null);
+        Status = unsold is not null ? Nothing : _isByLine ? Sale : stating is null ? null : StatusOf(stating);
+        StatedBy = (unsold ?? stating) is { } row ? (row, WordOf(row)) : null;
+    }
+
+    /// <summary>Sale, nothing or refund; null if the file does not say; else a word that nobody knows.</summary>
+    public string? Status { get; }
+
+    /// <summary>The row that says so, and its word; null if none does.</summary>
+    public (Record Row, string Word)? StatedBy { get; }
+
+    /// <summary>Whether a whole order was cancelled, not just a line, a credit note or an offer.</summary>
+    public static bool AreCancelled(IReadOnlyList<Record> rows)
+    {
+        var stating = rows.Where(row => row[Targets.Type] is not (Refund or Nothing)
+            && (IsCancelled(row) || StatusOf(row) is not null)).ToArray();
+        return stating.Length > 0 && Array.TrueForAll(stating, row => IsCancelled(row)
+            || _cancelled.Contains(ColumnName.Plain(FieldWords.Unnumbered(WordOf(row)))));
+    }
+
+    /// <summary>Whether a row is neither goods sold nor goods that came back: postage, or a cancelled line.</summary>
+    public bool IsNothing(Record row) =>
+        row[Targets.Type] == Nothing || (_isByLine && StatusOf(row) == Nothing)
+        || (IsCancelled(row) && StatusOf(row) != Refund);
+
+    /// <summary>Whether a line was sold and came back, unlike others of its order.</summary>
+    public bool IsReturned(Record row) => _isByLine && StatusOf(row) == Refund;
+
+    // What was paid back says more than what was shipped, and "paid" more than a word that only the shop knows.
+    private static string? StatusOf(Record row)
+    {
+        var (status, payment) = (row[Targets.Status], row[Targets.PaymentStatus]);
+        return (status, payment) switch
+        {
+            (Nothing, _) => Nothing,
+            // Goods may go out before they are paid for, but not after the payment failed.
+            (_, Nothing) when _failed.Contains(ColumnName.Plain(row.Stated(Targets.PaymentStatus)!)) => Nothing,
+            (_, Refund) => Refund,
+            (not (null or Sale or Refund), Sale or Nothing) => payment,
+            _ => status ?? payment,
+        };
+    }
+
+    private static string WordOf(Record row) =>
+        row.Stated(row[Targets.Type] == Nothing ? Targets.Type : Targets.Status)
+        ?? (IsCancelled(row) ? Targets.Cancelled : row.Stated(Targets.PaymentStatus) ?? "");
+
+    // "yes", or when; databases write 0000-00-00 for never.
+    private static bool IsCancelled(Record row) =>
+        row[Targets.Cancelled] is { } text
+        && (row.Flag(Targets.Cancelled) ?? text.AsSpan().ContainsAnyExcept(_never));
+}

@@ -1,0 +1,142 @@
+using System.Text.Json;
+using Ecom.Import.Mappings;
+using Ecom.Import.Orders;
+
+namespace Ecom.Import.Products;
+
+/// <summary>The products of an import: those of products' files, and what orders tell of others.</summary>
+public sealed class Catalogue
+{
+    private readonly Dictionary<string, CatalogueItem> _items = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, decimal> _prices = new(StringComparer.Ordinal);
+    private bool _hasUnnamedGoods;
+
+    /// <summary>Prices of products' files, for orders without.</summary>
+    public IReadOnlyDictionary<string, decimal> Prices => _prices;
+
+    /// <summary>Products, and their variants that can be bought.</summary>
+    public (int Products, int Variants) Listed { get; private set; }
+
+    /// <summary>Listed ones that are not for sale.</summary>
+    public int Inactive => _items.Values.Count(item => item.Listed?.GetValueOrDefault("active") is false);
+
+    /// <summary>Takes in the rows of one product, each of which may be a variant.</summary>
+    public void List(IReadOnlyList<Record> rows, Faults faults)
+    {
+        // A row without a price is the parent of the others, unless it names a variant.
+        var variants = rows
+            .Where(row => row[Targets.Product] is not null
+                && ((row[Targets.Price] ?? row["variant"]) is not null || !row.Table.Has(Targets.Price))).ToArray();
+        if (variants.Length == 0)
+        {
+            variants = [rows.With(Targets.Product) ?? rows[0]];
+        }
+
+        var added = 0;
+        foreach (var row in variants)
+        {
+            var id = row[Targets.Product] ?? row.Key;
+            if (id.Length == 0)
+            {
+                faults.Add(row, "the product has no code");
+                continue;
+            }
+
+            var listed = ListedProduct.Read(id, row, rows, faults);
+            if (faults.Found.Count > 0)
+            {
+                continue;
+            }
+
+            added += ItemOf(id).Listed is null ? 1 : 0;
+            ItemOf(id).List(listed);
+            if (row.Number(Targets.Price, faults) is { } price)
+            {
+                _prices[id] = price;
+            }
+        }
+
+        // What another file listed already is no further product.
+        if (faults.Found.Count == 0 && added > 0)
+        {
+            Listed = (Listed.Products + 1, Listed.Variants + added);
+        }
+    }
+
+    /// <summary>Takes in what an order says of its products.</summary>
+    public void Sell(ShopOrder order)
+    {
+        _hasUnnamedGoods |= !order.HasLines;
+        // What was free in a shop with prices has a note of the stock-keeper for its name.
+        foreach (var line in order.Sold.Where(line => line.Amount > 0 || !line.Row.Table.Has(Targets.Price)))
+        {
+            ItemOf(line.Product).Sell(order, line);
+        }
+    }
+
+    /// <summary>Codes of products' files.</summary>
+    public IEnumerable<string> ListedIds =>
+        _items.Where(item => item.Value.Listed is not null).Select(item => item.Key);
+
+    /// <summary>Codes of products whose name only orders tell.</summary>
+    public IEnumerable<string> OnlySoldIds =>
+        _items.Where(item => item.Value is { HasName: false, Sales: > 0 }).Select(item => item.Key);
+
+    /// <summary>Objects for <c>PUT /v1/products/bulk</c>, by id.</summary>
+    /// <param name="changedAt">Time of what orders tell: the catalogue is not newer than its shop.</param>
+    /// <param name="isWanted">Whether a product that only orders name is to be sent.</param>
+    public IEnumerable<ReadOnlyMemory<byte>> ToJson(DateTimeOffset changedAt, Func<string, bool> isWanted)
+    {
+        if (_hasUnnamedGoods)
+        {
+            yield return JsonSerializer.SerializeToUtf8Bytes(new Dictionary<string, object?>
+            {
+                ["product_id"] = OrderEvents.UnnamedGoods,
+                ["name"] = "Goods that the file does not name",
+                ["active"] = false,
+                ["backfill"] = true,
+            });
+        }
+
+        var categories = NameCategories.Of(_items.Values.Select(item => item.Name));
+        foreach (var (id, item) in _items.OrderBy(item => item.Key, StringComparer.Ordinal))
+        {
+            if (item.Listed is not null)
+            {
+                yield return item.ListedJson(id, isWanted);
+            }
+            else if (item.Sales > 0 && isWanted(id))
+            {
+                yield return item.SoldJson(id, categories, changedAt);
+            }
+        }
+    }
+
+    /// <summary>Returns the products that were sold at a price, ordered by id.</summary>
+    public IReadOnlyList<SoldProduct> ToShop()
+    {
+        var categories = NameCategories.Of(_items.Values.Select(item => item.Name));
+        return
+        [
+            .. _items.Where(item => item.Value is { Sales: > 0, Price: > 0 })
+                .OrderBy(item => item.Key, StringComparer.Ordinal)
+                .Select(item => new SoldProduct(
+                    item.Key,
+                    item.Value.Name ?? item.Key,
+                    item.Value.Brand,
+                    item.Value.Category ?? categories(item.Value.Name),
+                    item.Value.Price,
+                    item.Value.Sales)),
+        ];
+    }
+
+    private CatalogueItem ItemOf(string id)
+    {
+        if (!_items.TryGetValue(id, out var item))
+        {
+            _items.Add(id, item = new CatalogueItem());
+        }
+
+        return item;
+    }
+}

@@ -1,0 +1,96 @@
+using System.Text.Json;
+using Ecom.Import.Mappings;
+using Ecom.Import.Orders;
+
+namespace Ecom.Import.Products;
+
+/// <summary>What products' files and orders tell of one product.</summary>
+public sealed class CatalogueItem
+{
+    /// <summary>What products' files say; null if none has it.</summary>
+    public Dictionary<string, object?>? Listed { get; private set; }
+
+    /// <summary>How often each name stands in an order.</summary>
+    public Dictionary<string, int> Names { get; } = new(StringComparer.Ordinal);
+
+    public string? Brand { get; private set; }
+
+    public string? Category { get; private set; }
+
+    public decimal Price { get; private set; }
+
+    public string? Currency { get; private set; }
+
+    public DateTimeOffset SoldAt { get; private set; }
+
+    public int Sales { get; private set; }
+
+    /// <summary>Whether a products' file names it.</summary>
+    public bool HasName => Listed?.ContainsKey("name") == true;
+
+    /// <summary>The commonest name; null if none is known.</summary>
+    public string? Name => Listed?.GetValueOrDefault("name") as string ?? Names
+        .OrderByDescending(name => name.Value).ThenBy(name => name.Key, StringComparer.Ordinal)
+        .Select(name => name.Key).FirstOrDefault();
+
+    /// <summary>Adds what a file says; what an earlier one said of other things stays.</summary>
+    public void List(Dictionary<string, object?> given)
+    {
+        Listed ??= given;
+        foreach (var (member, value) in given.Where(one => one.Value is not null))
+        {
+            Listed[member] = value;
+        }
+    }
+
+    /// <summary>Adds what a line of an order says.</summary>
+    public void Sell(ShopOrder order, ShopLine line)
+    {
+        Sales++;
+        if (order.PlacedAt >= SoldAt)
+        {
+            (SoldAt, Currency) = (order.PlacedAt, order.Currency);
+            Price = decimal.Round(line.Price, 4);
+        }
+
+        Brand ??= line.Row["brand"];
+        Category ??= line.Row["category"];
+        if (line.Row[Targets.Name] is { Length: > 2 } name)
+        {
+            Names[name] = Names.GetValueOrDefault(name) + 1;
+        }
+    }
+
+    /// <summary>A listed product as an object for <c>PUT /v1/products/bulk</c>.</summary>
+    public byte[] ListedJson(string id, Func<string, bool> isWanted)
+    {
+        var listed = Listed!;
+        // What a list leaves out of a new product, orders may tell.
+        if (!HasName && Name is { } name && isWanted(id))
+        {
+            listed["name"] = name;
+        }
+
+        if (Price > 0 && !listed.ContainsKey("price") && isWanted(id))
+        {
+            (listed["price"], listed["currency"]) = (Price, Currency);
+        }
+
+        return JsonSerializer.SerializeToUtf8Bytes(listed);
+    }
+
+    /// <summary>The same of a product that only orders name.</summary>
+    public byte[] SoldJson(string id, Func<string?, string?> categories, DateTimeOffset changedAt) =>
+        JsonSerializer.SerializeToUtf8Bytes(new Dictionary<string, object?>
+        {
+            ["product_id"] = id,
+            ["name"] = Name ?? id,
+            ["brand"] = Brand,
+            ["category"] = Category ?? categories(Name),
+            ["price"] = Price > 0 ? Price : null,
+            ["currency"] = Currency,
+            ["active"] = true,
+            ["changed_at"] = changedAt.UtcDateTime,
+            ["backfill"] = true,
+        });
+}

@@ -1,0 +1,51 @@
+namespace Ecom.Import.Products;
+
+/// <summary>Finds categories in names in capitals, as wholesalers write them: "LUNCH BAG RED" is a bag.</summary>
+public static class NameCategories
+{
+    // A noun that heads fewer names than this is no category.
+    private const int SmallestCategory = 12;
+
+    private static readonly HashSet<string> _qualifiers = new(StringComparer.Ordinal)
+    {
+        "Amethyst", "And", "Antique", "Assorted", "Black", "Blue", "Brown", "Christmas", "Colour", "Cream", "Crystal",
+        "Design", "For", "Gold", "Green", "Ivory", "Jumbo", "Large", "Lilac", "London", "Medium", "Natural", "Orange",
+        "Paisley", "Pink", "Polkadot", "Purple", "Red", "Retrospot", "Rose", "Set", "Silver", "Small", "Spot", "The",
+        "Turquoise", "Vintage", "White", "With", "Yellow",
+    };
+
+    /// <returns>Gives the category of a name; null if it has none.</returns>
+    public static Func<string?, string?> Of(IEnumerable<string?> names)
+    {
+        var categories = names
+            .Select(name => Nouns(name).FirstOrDefault())
+            .OfType<string>()
+            .CountBy(noun => noun, StringComparer.Ordinal)
+            .Where(noun => noun.Value >= SmallestCategory)
+            .Select(noun => noun.Key)
+            .ToHashSet();
+        return name => Nouns(name).FirstOrDefault(categories.Contains);
+    }
+
+    // English puts the noun last, and such shops put colour, size and pattern behind it.
+    private static IEnumerable<string> Nouns(string? name) =>
+        name is null || name.Any(char.IsLower) ? [] : name
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Reverse()
+            .Where(word => word.Length >= 3 && word.All(char.IsAsciiLetter))
+            .Select(Singular)
+            .Where(word => !_qualifiers.Contains(word));
+
+    private static string Singular(string word)
+    {
+        var lower = word.ToLowerInvariant();
+        var stem = lower switch
+        {
+            [.., 'x' or 'h', 'e', 's'] => lower[..^2],
+            [.., 's', 's'] or [.., 'u', 's'] or "christmas" => lower,
+            [.., 's'] => lower[..^1],
+            _ => lower,
+        };
+        return char.ToUpperInvariant(stem[0]) + stem[1..];
+    }
+}

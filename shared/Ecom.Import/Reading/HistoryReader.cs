@@ -1,0 +1,164 @@
+using Ecom.Import.Mappings;
+using Ecom.Import.Tables;
+
+namespace Ecom.Import.Reading;
+
+/// <summary>Reads a shop's files: bytes become rows, rows records, records orders and events.</summary>
+/// <param name="choice">What the user says of the files.</param>
+/// <param name="ask">Answers a question; null if nobody is there to answer.</param>
+public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, string>? ask = null) : IDisposable
+{
+    private const int MostRecordsInMemory = 600_000;
+    private const int RowsPerReport = 500_000;
+
+    private readonly RejectedRows _rejected = new();
+    private readonly List<string> _open = [];
+    private readonly Dictionary<MappedTable, GroupedIds[]> _ids = [];
+    private IReadOnlyList<MappedTable> _tables = [];
+    private DiskSort<Record>? _records;
+
+    /// <summary>The tables that were understood.</summary>
+    public IReadOnlyList<MappedTable> Tables => _tables;
+
+    /// <summary>Reads all rows of some files, once.</summary>
+    /// <param name="paths">The files.</param>
+    /// <param name="own">The user's mappings.</param>
+    /// <param name="progress">Called with the rows that were read.</param>
+    /// <exception cref="SetupException">A file cannot be understood.</exception>
+    public void Read(IReadOnlyList<string> paths, IReadOnlyList<Mapping> own, Action<int> progress)
+    {
+        _tables = Recognition.Of([.. paths.Select(path => TableFile.Open(path, choice.Encoding))], own);
+        _records = NewSort();
+        foreach (var table in _tables)
+        {
+            var before = _records.Count;
+            var ids = _ids[table] = [.. table.Fields.Where(Targets.IsId).Select(target => new GroupedIds(target))];
+            foreach (var record in table.Read((line, reason) => _rejected.Add(table.Number, line, reason)))
+            {
+                _records.Add(record);
+                foreach (var column in record.IsRejected ? [] : ids)
+                {
+                    column.See(record.Stated(column.Target));
+                }
+
+                if (_records.Count % RowsPerReport == 0)
+                {
+                    progress(_records.Count);
+                }
+            }
+
+            if (_records.Count == before && table.LeftOut.Keys.SequenceEqual([MappedTable.Nameless]))
+            {
+                throw new SetupException($"{table.Table.Name}: the event column is empty in all rows. Fill it in, "
+                    + "or name the event in a mapping (--map) under \"always\".");
+            }
+        }
+
+        if (_tables.All(table => table.Rows == 0))
+        {
+            throw new SetupException($"{_tables[0].Table.Name}: there are no rows below the header.");
+        }
+
+        if (_records.Count == 0 && _tables.FirstOrDefault(table => table.LeftOut.Count > 0) is { } unused)
+        {
+            throw new SetupException($"{unused.Table.Name}: no row has an event that is imported, only such as "
+                + $"'{unused.LeftOut.Keys.First()}'. A mapping (--map) says what the names mean.");
+        }
+    }
+
+    /// <summary>Decides how numbers, dates and ids are written; asks for what the columns leave open.</summary>
+    /// <exception cref="SetupException">Nobody is there to answer; the message names the options.</exception>
+    public void Settle()
+    {
+        foreach (var table in _tables)
+        {
+            Decide(table);
+        }
+
+        if (_open.Count > 0)
+        {
+            throw new SetupException(string.Join('\n', _open));
+        }
+
+        var numbers = _tables.SelectMany(table => table.Ungrouped).Select(ids => ids.Target).ToHashSet();
+        if (numbers.Count > 0)
+        {
+            // The same ids in another file must go on matching, also in a column that has others among them.
+            foreach (var table in _tables)
+            {
+                table.Ungrouped = Array.FindAll(
+                    _ids[table], ids => ids.Example is not null && numbers.Contains(ids.Target));
+            }
+
+            // Records stand in the order of their ids.
+            using var written = _records!;
+            _records = NewSort();
+            foreach (var record in written.Sorted())
+            {
+                _records.Add(record.Ungrouped());
+            }
+        }
+    }
+
+    /// <summary>The last time that a record states.</summary>
+    public DateTimeOffset? FindLast() =>
+        _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new Faults()));
+
+    /// <summary>Makes events of the records.</summary>
+    /// <param name="shift">Added to every time.</param>
+    /// <param name="now">Time of what states none.</param>
+    public History Build(TimeSpan shift, DateTimeOffset now) =>
+        History.Of(_records!.Sorted(), _tables, _rejected, shift, now);
+
+    public void Dispose() => _records?.Dispose();
+
+    private DiskSort<Record> NewSort() =>
+        new(Record.Compare, (to, record) => record.Write(to), from => Record.Read(from, _tables), MostRecordsInMemory);
+
+    private GroupedIds[] FindUngrouped(MappedTable table)
+    {
+        var grouped = Array.FindAll(_ids[table], ids => ids.AreAllGrouped);
+        return grouped is [{ Example: { } example } first, ..] && (choice.IdsAreNumbers ?? Ask(table, new OpenQuestion(
+            $"{first.Target} ids such as {example} have a thousands separator, as spreadsheets add it, and would not "
+                + $"match {GroupedIds.Digits(example)} elsewhere. Are they numbers? If they were imported as written "
+                + "before, keep them so, or everything counts twice.",
+            "--ids", ["numbers", "as-written"])) == "numbers") ? grouped : [];
+    }
+
+    private void Decide(MappedTable table)
+    {
+        table.Ungrouped = FindUngrouped(table);
+        table.RepeatedRows = choice.RepeatedRows ?? table.Mapping.RepeatedRows;
+        table.Currency = choice.Currency ?? FindCurrency(table);
+        table.Zone = table.Mapping.TimeZone is { } zone ? TimeZoneInfo.FindSystemTimeZoneById(zone) : choice.Zone;
+        var spelling = table.Spelling;
+        table.Point = choice.Point ?? spelling.Point ?? (Ask(table, new OpenQuestion(
+            (spelling.OpenNumber is { } number ? $"{number} may be thousands or have a fraction."
+                : "some numbers have a point before the fraction, others a comma.")
+                + " Which sign stands before the fraction?",
+            "--decimal", ["comma", "point"])) == "comma" ? ',' : '.');
+        table.Dates = choice.Dates ?? spelling.Dates ?? table.Mapping.Dates ?? (Ask(table, new OpenQuestion(
+            (spelling.OpenDate is { } date ? $"{date} may begin with the day or with the month."
+                : "some dates begin with the day, others with the month.") + " Which comes first?",
+            "--dates", ["day-first", "month-first"])) == "day-first" ? DateOrder.DayFirst : DateOrder.MonthFirst);
+    }
+
+    // A dollar is an American one unless the shop has another; a crown or a yen may be several.
+    private string? FindCurrency(MappedTable table) =>
+        table.SharedSign is not { } sign || CurrencySign.Sharing(sign).Contains(choice.ShopCurrency) ? null
+            : sign == "$" ? "USD"
+            : Ask(table, new OpenQuestion(
+                $"amounts are in {sign.ToLowerInvariant()}. Which currency is it?", "--currency",
+                CurrencySign.Sharing(sign)));
+
+    private string? Ask(MappedTable table, OpenQuestion question)
+    {
+        question = question with { Text = $"{table.Table.Name}: {question.Text}" };
+        if (ask is null)
+        {
+            _open.Add($"{question.Text} Say {question.Option} {string.Join(" or ", question.Answers)}.");
+        }
+
+        return ask?.Invoke(question);
+    }
+}

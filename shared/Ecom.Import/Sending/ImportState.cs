@@ -1,0 +1,106 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Ecom.Import.Events;
+
+namespace Ecom.Import.Sending;
+
+/// <summary>How far an import has come: a file in <c>.local/imports</c>, named after what its sources hold.</summary>
+/// <remarks>It is gone once the import is complete: the next one of the same files sends everything again.</remarks>
+public sealed record ImportState
+{
+    private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
+    private string _path = "";
+
+    /// <summary>Where it goes. Another address begins again.</summary>
+    public required string Address { get; init; }
+
+    /// <summary>How far dates are shifted; kept, so that a resumed import shifts by the same weeks.</summary>
+    public required TimeSpan Shift { get; init; }
+
+    /// <summary>How the files were read; null in states of versions that cut other batches.</summary>
+    public string? Reading { get; init; }
+
+    /// <summary>Verdicts on the catalogue; null until it is there.</summary>
+    public Tally? Products { get; set; }
+
+    /// <summary>Finished batches of events, by number.</summary>
+    public SortedDictionary<int, Tally> Batches { get; init; } = [];
+
+    /// <summary>The interrupted import of some files; null if there is none.</summary>
+    /// <param name="folder">Where states are kept.</param>
+    /// <param name="files">The files to import.</param>
+    /// <param name="address">Where they go.</param>
+    public static ImportState? Find(string folder, IReadOnlyList<string> files, string address) =>
+        Load(PathOf(folder, files)) is { } state && state.Address == address ? state : null;
+
+    /// <summary>Goes on with this state, if it is of files that were read in the same way, else begins again.</summary>
+    /// <remarks>Duplicates are recognised by the server: to begin again costs time, not correctness.</remarks>
+    public static ImportState Open(string folder, IReadOnlyList<string> files, ImportState begin)
+    {
+        var found = Find(folder, files, begin.Address);
+        var state = found?.Reading == begin.Reading && found?.Shift == begin.Shift ? found : begin;
+        state._path = PathOf(folder, files);
+        ImportFiles.Write(folder, option: null, () => Directory.CreateDirectory(folder));
+        if (ReferenceEquals(state, begin))
+        {
+            File.Delete(state.RejectedPath);
+        }
+
+        return state;
+    }
+
+    public void Save() => ImportFiles.Replace(_path, file => JsonSerializer.Serialize(file, this, _indented));
+
+    /// <summary>Remembers rows that the server refused.</summary>
+    public void Reject(int batch, IEnumerable<(SourceRow Row, string Reason)> rows)
+    {
+        var lines = rows.Select(row => string.Create(
+            CultureInfo.InvariantCulture, $"{batch}\t{row.Row.Table}\t{row.Row.Line}\t{row.Reason}\n"));
+        ImportFiles.Append(RejectedPath, Encoding.UTF8.GetBytes(string.Concat(lines)));
+    }
+
+    /// <summary>Rows that the server refused in finished batches.</summary>
+    public IEnumerable<(SourceRow Row, string Reason)> Rejected() =>
+        !File.Exists(RejectedPath) ? [] : File.ReadLines(RejectedPath)
+            .Select(line => line.Split('\t', 4))
+            .Where(parts => parts.Length == 4 && Batches.ContainsKey(Number(parts[0])))
+            .Select(parts => (new SourceRow(Number(parts[1]), Number(parts[2])), parts[3]));
+
+    public void Complete()
+    {
+        File.Delete(_path);
+        File.Delete(RejectedPath);
+    }
+
+    private string RejectedPath => Path.ChangeExtension(_path, ".rejected");
+
+    private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
+
+    private static ImportState? Load(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? JsonSerializer.Deserialize<ImportState>(File.ReadAllText(path)) : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    private static string PathOf(string folder, IReadOnlyList<string> files) =>
+        Path.Combine(folder, $"{HashOf(files)}.json");
+
+    private static string HashOf(IReadOnlyList<string> files)
+    {
+        var hashes = files.Select(file =>
+        {
+            using var content = File.OpenRead(file);
+            return SHA256.HashData(content);
+        }).ToArray();
+        return Convert.ToHexStringLower(
+            hashes is [var single] ? single : SHA256.HashData([.. hashes.SelectMany(hash => hash)]))[..16];
+    }
+}

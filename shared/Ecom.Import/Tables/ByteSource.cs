@@ -1,0 +1,113 @@
+using System.IO.Compression;
+
+namespace Ecom.Import.Tables;
+
+/// <summary>Bytes that can be read again from their beginning: a file, or what is compressed in it.</summary>
+/// <param name="Name">What messages call it.</param>
+/// <param name="Open">Opens it at its beginning.</param>
+public sealed record ByteSource(string Name, Func<Stream> Open)
+{
+    private const int TrailerBytes = 4;
+    private static readonly byte[] _gzipStart = [0x1f, 0x8b, 0x08];
+
+    /// <summary>A file as it is.</summary>
+    /// <exception cref="SetupException">There is no such file.</exception>
+    public static ByteSource OfFile(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            throw new SetupException($"{path} is a folder. Name the files in it.");
+        }
+
+        return File.Exists(path)
+            ? new ByteSource(Path.GetFileName(path), () => File.OpenRead(path))
+            : throw new SetupException($"{path}: no such file.");
+    }
+
+    /// <summary>The first bytes, as many as there are.</summary>
+    public byte[] Start(int most)
+    {
+        using var bytes = Open();
+        var start = new byte[most];
+        return start[..bytes.ReadAtLeast(start, most, throwOnEndOfStream: false)];
+    }
+
+    /// <summary>Whether this is compressed by gzip.</summary>
+    public bool IsGzip => Start(_gzipStart.Length).AsSpan().SequenceEqual(_gzipStart);
+
+    /// <summary>What is in it, if it is gzipped; else itself.</summary>
+    /// <exception cref="SetupException">The compressed data ends too early.</exception>
+    public ByteSource Decompressed()
+    {
+        if (!IsGzip)
+        {
+            return this;
+        }
+
+        var inner = this with { Open = () => new GZipStream(Open(), CompressionMode.Decompress) };
+        return inner.TryLength() is not { } length
+            ? throw new SetupException($"{Name}: the compressed data is damaged. Download the file again.")
+            : HoldsAll(length) ? inner : throw new SetupException(
+                $"{Name}: the file is incomplete, its compressed data ends too early. Download it again.");
+    }
+
+    // A stream that is cut off is read like one that ends. A whole one says at its end how long its last part is, which
+    // is all of it unless somebody joined several.
+    private bool HoldsAll(long length)
+    {
+        using var bytes = Open();
+        if (!bytes.CanSeek)
+        {
+            return true;
+        }
+
+        var trailer = new byte[TrailerBytes];
+        bytes.Seek(-TrailerBytes, SeekOrigin.End);
+        bytes.ReadExactly(trailer);
+        var stated = BitConverter.ToUInt32(trailer);
+        if (stated == (uint)length)
+        {
+            return true;
+        }
+
+        bytes.Position = 0;
+        var compressed = new byte[bytes.Length];
+        bytes.ReadExactly(compressed);
+        for (var end = compressed.Length; (end = compressed.AsSpan(0, end).LastIndexOf(_gzipStart)) > 0;)
+        {
+            var part = end;
+            var last = this with
+            {
+                Open = () => new GZipStream(
+                    new MemoryStream(compressed, part, compressed.Length - part), CompressionMode.Decompress),
+            };
+            if (last.TryLength() == stated)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    // Null if the compressed data is damaged.
+    private long? TryLength()
+    {
+        try
+        {
+            using var bytes = Open();
+            var buffer = new byte[1 << 17];
+            var length = 0L;
+            for (int read; (read = bytes.Read(buffer)) > 0;)
+            {
+                length += read;
+            }
+
+            return length;
+        }
+        catch (InvalidDataException)
+        {
+            return null;
+        }
+    }
+}

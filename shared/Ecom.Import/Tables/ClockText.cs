@@ -1,0 +1,114 @@
+using System.Buffers;
+using System.Globalization;
+
+namespace Ecom.Import.Tables;
+
+/// <summary>Reads what follows a date: the time of day and its offset from UTC.</summary>
+public static class ClockText
+{
+    private const long Million = 1_000_000;
+    private static readonly SearchValues<char> _digitsAndSigns = SearchValues.Create("0123456789.,");
+
+    // "T09:15:02.5Z", " 9:15 PM", " 09:15:02 +0100", " 09.15 Europe/Berlin", " 9h15", or nothing: midnight.
+    public static bool TryRead(ReadOnlySpan<char> text, out TimeSpan clock, out ReadOnlySpan<char> zone)
+    {
+        clock = default;
+        zone = default;
+        text = text.TrimStart("T, ");
+        if (text.IsEmpty)
+        {
+            return true;
+        }
+
+        if (!DateNumbers.TryNumber(ref text, out var hours, out _) || text is not [':' or '.' or 'h', ..])
+        {
+            return false;
+        }
+
+        var sign = text[0];
+        text = text[1..];
+        if (!DateNumbers.TryNumber(ref text, out var minutes, out _))
+        {
+            return false;
+        }
+
+        var seconds = 0.0;
+        if (!text.IsEmpty && text[0] == sign && !TryReadSeconds(ref text, out seconds))
+        {
+            return false;
+        }
+
+        text = text.Trim();
+        if (HalfOfDay(text) is > 0 and var length)
+        {
+            hours = (hours % 12) + (text[0] is 'p' or 'P' ? 12 : 0);
+            text = text[length..].Trim();
+        }
+
+        clock = new TimeSpan(hours, minutes, 0) + TimeSpan.FromMicroseconds(Math.Round(seconds * Million));
+        var note = text.IndexOf('(');
+        zone = (note < 0 ? text : text[..note]).Trim();
+        zone = zone.Equals("Uhr", StringComparison.OrdinalIgnoreCase) ? default : zone;
+        return hours < 24 && minutes < 60 && seconds < 61;
+    }
+
+    // "+01:00", "-0500", "GMT+1".
+    public static bool TryReadOffset(ReadOnlySpan<char> text, out TimeSpan offset)
+    {
+        offset = default;
+        var sign = text.IndexOfAny('+', '-');
+        if (sign < 0 || (sign > 0 && text[..sign].Trim() is not ("GMT" or "UTC")))
+        {
+            return false;
+        }
+
+        var digits = text[(sign + 1)..].ToString().Replace(":", "", StringComparison.Ordinal);
+        if (digits.Length > 4 || !int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var value))
+        {
+            return false;
+        }
+
+        var (hours, minutes) = digits.Length <= 2 ? (value, 0) : (value / 100, value % 100);
+        offset = new TimeSpan(hours, minutes, 0) * (text[sign] == '-' ? -1 : 1);
+        return true;
+    }
+
+    // Takes the sign and the seconds behind it off a text.
+    private static bool TryReadSeconds(ref ReadOnlySpan<char> text, out double seconds)
+    {
+        var end = text[1..].IndexOfAnyExcept(_digitsAndSigns);
+        var part = end < 0 ? text[1..] : text[1..(end + 1)];
+        Span<char> plain = stackalloc char[Math.Min(part.Length, 20)];
+        part[..plain.Length].Replace(plain, ',', '.');
+        if (!double.TryParse(plain, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out seconds))
+        {
+            return false;
+        }
+
+        text = text[(part.Length + 1)..];
+        return true;
+    }
+
+    // Letters of "PM", "pm" or "p. m.", as Spanish spreadsheets write it; 0 if the text begins with something else.
+    private static int HalfOfDay(ReadOnlySpan<char> text)
+    {
+        if (text is not ['a' or 'A' or 'p' or 'P', ..])
+        {
+            return 0;
+        }
+
+        var at = 1;
+        while (at < text.Length && (text[at] == '.' || char.IsWhiteSpace(text[at])))
+        {
+            at++;
+        }
+
+        if (at == text.Length || text[at] is not ('m' or 'M'))
+        {
+            return 0;
+        }
+
+        at += at + 1 < text.Length && text[at + 1] == '.' ? 2 : 1;
+        return at < text.Length && char.IsLetter(text[at]) ? 0 : at;
+    }
+}

@@ -1,0 +1,106 @@
+using System.Text.Json;
+
+namespace Ecom.Import.Tables;
+
+/// <summary>Lays a JSON object out as cells, each named by its path.</summary>
+public sealed class JsonCells
+{
+    private const int DeepestLevel = 16;
+
+    // What is said once holds for every row; the objects of inner arrays stand below each other.
+    private readonly Dictionary<string, string> _once = new(StringComparer.Ordinal);
+    private readonly List<Dictionary<string, string>> _rows = [];
+
+    private JsonCells()
+    {
+    }
+
+    /// <summary>A row for each object of an inner array, or a single one.</summary>
+    public static IReadOnlyList<Dictionary<string, string>> Of(JsonElement item)
+    {
+        var cells = new JsonCells();
+        if (item.ValueKind == JsonValueKind.Array)
+        {
+            cells.AddAll(cells._once, 0, "", item, 0);
+        }
+        else
+        {
+            cells.Add(cells._once, 0, "", item, 0);
+        }
+
+        foreach (var row in cells._rows)
+        {
+            foreach (var (path, text) in cells._once)
+            {
+                row.TryAdd(path, text);
+            }
+        }
+
+        return cells._rows.Count > 0 ? cells._rows : [cells._once];
+    }
+
+    private void Add(Dictionary<string, string> cells, int row, string path, JsonElement value, int level)
+    {
+        switch (value.ValueKind)
+        {
+            case JsonValueKind.Object when level < DeepestLevel:
+                foreach (var member in value.EnumerateObject())
+                {
+                    Add(cells, row, path.Length == 0 ? member.Name : $"{path}.{member.Name}", member.Value, level + 1);
+                }
+
+                break;
+            case JsonValueKind.Array when level < DeepestLevel:
+                AddAll(cells, row, path, value, level);
+                break;
+            case JsonValueKind.String:
+                cells.TryAdd(path, value.GetString()!);
+                break;
+            case JsonValueKind.Number:
+                cells.TryAdd(path, PlainNumber.Of(value.GetRawText()));
+                break;
+            case JsonValueKind.True or JsonValueKind.False:
+                cells.TryAdd(path, value.ValueKind == JsonValueKind.True ? "true" : "false");
+                break;
+            default:
+                break;
+        }
+    }
+
+    private void AddAll(Dictionary<string, string> cells, int row, string path, JsonElement values, int level)
+    {
+        var texts = new List<string>();
+        foreach (var (index, item) in values.EnumerateArray().Index())
+        {
+            if (item.ValueKind != JsonValueKind.Object)
+            {
+                texts.Add(item.ToString());
+            }
+            else if (item.TryGetProperty("key", out var key) && item.TryGetProperty("value", out var value))
+            {
+                Add(cells, row, $"{path}.{key}", Plain(value), level + 1);
+            }
+            else
+            {
+                while (_rows.Count <= row + index)
+                {
+                    _rows.Add(new Dictionary<string, string>(StringComparer.Ordinal));
+                }
+
+                Add(_rows[row + index], row + index, path, item, level + 1);
+            }
+        }
+
+        if (texts.Count > 0)
+        {
+            cells.TryAdd(path, string.Join(", ", texts));
+        }
+    }
+
+    // BigQuery writes a value under the name of its type: {"string_value":"EUR"}.
+    private static JsonElement Plain(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Object
+            ? value.EnumerateObject().Select(member => member.Value)
+                .FirstOrDefault(one => one.ValueKind is not (JsonValueKind.Null or JsonValueKind.Undefined))
+            : value;
+}

@@ -1,0 +1,146 @@
+using System.Text;
+using System.Text.Json;
+
+namespace Ecom.Import.Tables;
+
+/// <summary>
+/// JSON objects as rows: one object a line, an array of them, or an object that holds one array. What lies inside an
+/// object is a column too, named by its path, as <c>geo.country</c>.
+/// </summary>
+/// <remarks>
+/// The objects of an inner array stand below each other: an order with three items has three rows, and each holds what
+/// is said of the order. Pairs of key and value become columns named by their key.
+/// </remarks>
+public sealed class JsonTable : Table
+{
+    private const int MostSampled = 500;
+
+    // An order has at least a number or a date besides these.
+    private static readonly HashSet<string> _aboutLists = new(
+        ("total count offset limit page pages per_page pageSize page_size totalCount total_count totalPages "
+            + "total_pages has_more hasMore next previous next_page object url success status code message").Split(' '),
+        StringComparer.OrdinalIgnoreCase);
+
+    private readonly ByteSource _source;
+    private readonly TextEncoding _encoding;
+    private readonly bool _isByLine;
+    private readonly bool _isArray;
+
+    public JsonTable(ByteSource source, TextEncoding encoding)
+    {
+        _source = source;
+        _encoding = encoding;
+        (_isByLine, _isArray) = FindForm();
+        var columns = new OrderedDictionary<string, int>(StringComparer.Ordinal);
+        foreach (var (_, item) in Objects().Take(MostSampled))
+        {
+            foreach (var (path, _) in JsonCells.Of(item).SelectMany(row => row))
+            {
+                columns.TryAdd(path, columns.Count);
+            }
+        }
+
+        Head = [[.. columns.Keys]];
+    }
+
+    public override string Form => _encoding.Name == "UTF-8" ? "JSON" : $"JSON, {_encoding.Name}";
+
+    public override IReadOnlyList<string[]> Head { get; }
+
+    public override TableReader Open(IReadOnlyList<string> columns) =>
+        new JsonRowReader(Objects().GetEnumerator(), columns.Count == 0 ? Head[0] : columns);
+
+    private (bool IsByLine, bool IsArray) FindForm()
+    {
+        using var text = _encoding.Read(_source);
+        while (text.ReadLine() is { } line)
+        {
+            if (!string.IsNullOrWhiteSpace(line))
+            {
+                return line.TrimStart()[0] == '[' ? (false, true)
+                    : (TryParse(line) is { } whole && FindList(whole) is null, false);
+            }
+        }
+
+        return (true, false);
+    }
+
+    // A line that is not JSON is not an object either: it stays a row without fields, to be rejected by itself.
+    private IEnumerable<(int Line, JsonElement Item)> Objects() =>
+        (_isByLine ? ObjectsByLine() : ObjectsOfArray()).Select(one => (one.Line, WholeLetters.Of(one.Item)));
+
+    private IEnumerable<(int Line, JsonElement Item)> ObjectsByLine()
+    {
+        using var text = _encoding.Read(_source);
+        for (var number = 1; text.ReadLine() is { } line; number++)
+        {
+            if (!string.IsNullOrWhiteSpace(line))
+            {
+                yield return (number, TryParse(line) ?? default);
+            }
+        }
+    }
+
+    private IEnumerable<(int Line, JsonElement Item)> ObjectsOfArray()
+    {
+        using var bytes = Encoding.CreateTranscodingStream(_source.Open(), _encoding.Encoding, Encoding.UTF8);
+        using var items = JsonSerializer.DeserializeAsyncEnumerable<JsonElement>(
+            bytes, topLevelValues: !_isArray, JsonSerializerOptions.Web).ToBlockingEnumerable().GetEnumerator();
+        for (var number = 1; MoveNext(items, number); number++)
+        {
+            if (FindList(items.Current) is not { } list)
+            {
+                yield return (number, items.Current);
+                continue;
+            }
+
+            foreach (var item in list.EnumerateArray())
+            {
+                yield return (number++, item);
+            }
+        }
+    }
+
+    private bool MoveNext(IEnumerator<JsonElement> items, int number)
+    {
+        try
+        {
+            return items.MoveNext();
+        }
+        catch (JsonException broken)
+        {
+            throw new SetupException(
+                $"{_source.Name}, object {number}: this is not JSON, or the file is incomplete ({broken.Message}).",
+                broken);
+        }
+    }
+
+    // An answer of an interface holds its list under a name, perhaps next to its length: {"total":2,"orders":[…]}.
+    private static JsonElement? FindList(JsonElement item)
+    {
+        if (item.ValueKind != JsonValueKind.Object)
+        {
+            return null;
+        }
+
+        var lists = item.EnumerateObject().Where(member => member.Value.ValueKind == JsonValueKind.Array).ToArray();
+        return lists.Length == 1 && lists[0].Value.GetArrayLength() > 0
+            && lists[0].Value.EnumerateArray().All(one => one.ValueKind == JsonValueKind.Object)
+            && item.EnumerateObject().All(member => _aboutLists.Contains(member.Name)
+                || member.Value.ValueKind is JsonValueKind.Array or JsonValueKind.Object or JsonValueKind.Null)
+                ? lists[0].Value : null;
+    }
+
+    /// <summary>Null if a text is not JSON.</summary>
+    public static JsonElement? TryParse(string line)
+    {
+        try
+        {
+            return JsonElement.Parse(line);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,70 @@
+namespace Ecom.Import.Tables;
+
+/// <summary>Reads some columns of a table by their names, in any order and whatever form the file has.</summary>
+public sealed class NamedColumns : IDisposable
+{
+    private readonly TableReader _rows;
+    private readonly int[] _places;
+
+    private NamedColumns(Table table, int headerRow, int[] places)
+    {
+        (Table, _places, _rows) = (table, places, table.Open([]));
+        for (var row = 0; row <= headerRow; row++)
+        {
+            _rows.Read();
+        }
+    }
+
+    /// <summary>The table that has the columns.</summary>
+    public Table Table { get; }
+
+    /// <summary>Line of the row in the file.</summary>
+    public int Line => _rows.Line;
+
+    /// <summary>A field by the place of its column among the names.</summary>
+    public ReadOnlySpan<char> this[int name] => _rows[_places[name]];
+
+    /// <param name="path">The file.</param>
+    /// <param name="names">Names of the columns; upper and lower case are alike.</param>
+    /// <exception cref="SetupException">The file is missing or damaged, or has no header with these names.</exception>
+    public static NamedColumns Open(string path, IReadOnlyList<string> names)
+    {
+        var tables = TableFile.Open(path);
+        foreach (var table in tables)
+        {
+            foreach (var (row, cells) in table.Head.Index())
+            {
+                var places = names.Select(name => Array.FindIndex(
+                    cells, cell => cell.Equals(name, StringComparison.OrdinalIgnoreCase))).ToArray();
+                if (!places.Contains(-1))
+                {
+                    return new NamedColumns(table, row, places);
+                }
+            }
+        }
+
+        throw new SetupException($"{path} line 1: a header with {string.Join(", ", names)} is needed, this is "
+            + $"'{string.Join(", ", tables[0].Head[0])}'.");
+    }
+
+    /// <summary>Goes to the next row that is not blank.</summary>
+    /// <exception cref="SetupException">The row ends before one of the columns.</exception>
+    public bool Read()
+    {
+        while (_rows.Read())
+        {
+            if (!_rows.IsBlank)
+            {
+                return _rows.Count > _places.Max() ? true
+                    : throw Bad($"{_places.Max() + 1} fields are needed, there are {_rows.Count}");
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>An error that names file and line.</summary>
+    public SetupException Bad(string problem) => new($"{Table.Name} line {Line}: {problem}.");
+
+    public void Dispose() => _rows.Dispose();
+}

@@ -1,0 +1,35 @@
+using System.Collections.Frozen;
+using System.Text;
+
+namespace Ecom.Import.Tables;
+
+/// <summary>Words without what people leave out when they type: "Numéro d'ordre" and "numero dordre" are one.</summary>
+public static class PlainLetters
+{
+    private static readonly FrozenDictionary<char, string> _marked = new (string Plain, string Marked)[]
+    {
+        ("a", "àáâãäåąăª"), ("ae", "æ"), ("c", "çćč"), ("d", "ďđ"), ("e", "èéêëęě"), ("i", "ìíîïı"), ("l", "łľ"),
+        ("n", "ñńň"), ("o", "òóôõöøőº"), ("oe", "œ"), ("r", "ř"), ("s", "śšșş"), ("ss", "ß"), ("t", "ťțţ"),
+        ("u", "ùúûüůű"), ("y", "ýÿ"), ("z", "źżž"),
+    }.SelectMany(row => row.Marked.Select(letter => KeyValuePair.Create(letter, row.Plain))).ToFrozenDictionary();
+
+    /// <summary>The letters and digits of a text in lower case, without accents.</summary>
+    public static string Of(ReadOnlySpan<char> text)
+    {
+        var plain = new StringBuilder(text.Length);
+        foreach (var letter in text)
+        {
+            var lower = char.ToLowerInvariant(letter);
+            if (char.IsAsciiLetterOrDigit(lower))
+            {
+                plain.Append(lower);
+            }
+            else if (char.IsLetterOrDigit(lower))
+            {
+                plain.Append(_marked.TryGetValue(lower, out var unmarked) ? unmarked : $"{lower}");
+            }
+        }
+
+        return plain.ToString();
+    }
+}

@@ -1,0 +1,151 @@
+using System.IO.Compression;
+using System.Text;
+
+namespace Ecom.Import.Tables;
+
+/// <summary>Finds the tables of a file, whatever it is: text, JSON, XML, workbook, compressed, or an archive.</summary>
+public static class TableFile
+{
+    private const int StartBytes = 1024;
+    private const int DeepestArchive = 2;
+
+    // By their first bytes: what is no table, and what to do about it.
+    private static readonly (string Start, string Kind)[] _others =
+    [
+        ("%PDF", "a PDF document; export the list as CSV or Excel"),
+        ("PAR1", "a Parquet file; export it as CSV or JSON"),
+        ("SQLite format 3", "a database; export its tables as CSV"),
+        ("7z\u00bc\u00af", "a 7z archive; unpack it"),
+        ("Rar!", "a RAR archive; unpack it"),
+        ("BZh", "compressed by bzip2; unpack it"),
+        ("\u0028\u00b5\u002f\u00fd", "compressed by zstd; unpack it"),
+        ("\u00fd7zXZ", "compressed by xz; unpack it"),
+        ("\u0089PNG", "a picture; export the list as CSV or Excel"),
+        ("\u00ff\u00d8\u00ff", "a picture; export the list as CSV or Excel"),
+        ("{\\rtf", "a text document; export the list as CSV or Excel"),
+    ];
+
+    private static readonly char[] _marks = ['\u00ef', '\u00bb', '\u00bf', '\u00ff', '\u00fe', ' ', '\r', '\n', '\t'];
+
+    /// <summary>The tables in a file: one, or those of a workbook's sheets or of an archive's files.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="encoding">Encoding of text, if it is stated.</param>
+    /// <exception cref="SetupException">There is none, or something is wrong; the message says what.</exception>
+    public static IReadOnlyList<Table> Open(string path, string? encoding = null)
+    {
+        try
+        {
+            var tables = Open(ByteSource.OfFile(path), encoding, archives: 0);
+            foreach (var table in tables)
+            {
+                table.ModifiedAt = File.GetLastWriteTimeUtc(path);
+            }
+
+            return tables;
+        }
+        catch (InvalidDataException damaged)
+        {
+            throw new SetupException(
+                $"{path}: the file is incomplete or damaged ({damaged.Message}) Download it again.", damaged);
+        }
+        catch (UnauthorizedAccessException denied)
+        {
+            throw new SetupException($"{path} may not be read: {denied.Message}", denied);
+        }
+    }
+
+    private static IReadOnlyList<Table> Open(ByteSource source, string? encoding, int archives)
+    {
+        source = source.Decompressed();
+        var start = source.Start(StartBytes);
+        var name = source.Name;
+        if (start.Length == 0)
+        {
+            throw new SetupException($"{name}: the file is empty.");
+        }
+
+        var letters = Encoding.Latin1.GetString(start);
+        if (Array.Find(_others, other => letters.StartsWith(other.Start, StringComparison.Ordinal)).Kind is { } kind)
+        {
+            throw new SetupException($"{name} is {kind}.");
+        }
+
+        if (letters.StartsWith("PK", StringComparison.Ordinal))
+        {
+            return OpenArchive(source, encoding, archives);
+        }
+
+        if (letters.StartsWith("\u00d0\u00cf\u0011\u00e0", StringComparison.Ordinal))
+        {
+            return WorkbookTable.Sheets(source);
+        }
+
+        // Marks of encodings and the zeros of wide letters do not matter for what kind of text it is.
+        var text = letters.Replace("\0", "", StringComparison.Ordinal).TrimStart(_marks);
+        return text switch
+        {
+            "" => throw new SetupException($"{name}: the file is empty."),
+            ['<', ..] when text.Contains("<html", StringComparison.OrdinalIgnoreCase) => throw new SetupException(
+                $"{name} is a web page, not an export. Log in and download it again."),
+            ['<', ..] => [new XmlTable(source) { Name = name }],
+            ['{' or '[', ..] => [new JsonTable(source, TextEncoding.Of(source, encoding)) { Name = name }],
+            ['/' or '#' or '`', ..] when text.Split('\n') is [_, ['{' or '[', ..], ..] =>
+                throw new SetupException($"{name} line 1: this is not JSON, as the lines below are. Delete it."),
+            _ => [new TextTable(source, TextEncoding.Of(source, encoding)) { Name = name }],
+        };
+    }
+
+    private static IReadOnlyList<Table> OpenArchive(ByteSource source, string? encoding, int archives)
+    {
+        source = Seekable(source);
+        List<string> entries;
+        using (var archive = new ZipArchive(source.Open()))
+        {
+            entries = [.. archive.Entries.Select(entry => entry.FullName)];
+        }
+
+        if (entries.Contains("xl/workbook.xml") || entries.Contains("xl/workbook.bin"))
+        {
+            return WorkbookTable.Sheets(source);
+        }
+
+        if (entries.Contains("mimetype") || entries.Contains("word/document.xml") || archives == DeepestArchive)
+        {
+            throw new SetupException(archives == DeepestArchive
+                ? $"{source.Name}: archives within archives; unpack them."
+                : $"{source.Name} is a document of another program. Save it as an Excel workbook or as CSV.");
+        }
+
+        var files = entries.Where(IsData).ToArray();
+        return files.Length > 0
+            ? [.. files.SelectMany(entry => Open(
+                new ByteSource(files.Length == 1 ? Path.GetFileName(entry) : $"{source.Name}, {entry}",
+                    () => new ZipArchive(source.Open()).GetEntry(entry)!.Open()),
+                encoding,
+                archives + 1))]
+            : throw new SetupException($"{source.Name}: the archive holds no file.");
+    }
+
+    // Folders, what a Mac adds, and texts that explain the data.
+    private static bool IsData(string entry) =>
+        !entry.EndsWith('/') && !entry.StartsWith("__MACOSX/", StringComparison.Ordinal)
+        && !Path.GetFileName(entry).StartsWith('.')
+        && !Path.GetFileNameWithoutExtension(entry).Contains("readme", StringComparison.OrdinalIgnoreCase);
+
+    // Archives and workbooks are read from their end: one that lies in an archive is unpacked first.
+    private static ByteSource Seekable(ByteSource source)
+    {
+        using var bytes = source.Open();
+        if (bytes.CanSeek)
+        {
+            return source;
+        }
+
+        var content = new MemoryStream();
+        bytes.CopyTo(content);
+        return source with
+        {
+            Open = () => new MemoryStream(content.GetBuffer(), 0, (int)content.Length, writable: false),
+        };
+    }
+}

@@ -1,0 +1,124 @@
+using System.Text;
+
+namespace Ecom.Import.Tables;
+
+/// <summary>How the letters of a text file are stored, found by trying strictly.</summary>
+/// <param name="Encoding">Decodes the whole file.</param>
+/// <param name="Name">What people call it.</param>
+/// <param name="IsBroken">A few bytes are of another encoding: they become U+FFFD.</param>
+public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken = false)
+{
+    private const int SampleBytes = 4096;
+
+    // In a text with more whole letters than broken ones for each of these, the broken ones are slips.
+    private const int WholeForEachSlip = 3;
+
+    // Western words have seldom three accented letters in a row; other alphabets, read so, have nothing else.
+    private const int LongestAccented = 2;
+    private const int PlainForEachLong = 2;
+
+    // Positions that Windows' western code page leaves empty.
+    private static readonly byte[] _emptyInWestern = [0x81, 0x8d, 0x8f, 0x90, 0x9d];
+
+    // ‚ ƒ „ † ‡ ˆ ‰ ‹ ˜ ›: hardly in any western text. In Japanese and Chinese code pages letters begin with them.
+    private static readonly byte[] _rareInWestern = [0x82, 0x83, 0x84, 0x86, 0x87, 0x88, 0x89, 0x8b, 0x98, 0x9b];
+    private const int OtherForEachRare = 4;
+    private static readonly TextEncoding _utf8 = new(Encoding.UTF8, "UTF-8");
+
+    /// <summary>The text from its beginning, without a byte-order mark.</summary>
+    public StreamReader Read(ByteSource source) =>
+        new(source.Open(), Encoding, detectEncodingFromByteOrderMarks: true, bufferSize: 1 << 16);
+
+    /// <summary>The stated encoding; else what the mark says, UTF-8, UTF-16, or at last Windows' western one.</summary>
+    /// <exception cref="SetupException">It is none of these, or no encoding has the stated name.</exception>
+    public static TextEncoding Of(ByteSource source, string? stated = null)
+    {
+        Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+        if (stated is not null)
+        {
+            return Named(stated);
+        }
+
+        var start = source.Start(SampleBytes);
+        if (start is [0xff, 0xfe, ..] or [0xfe, 0xff, ..] || HasWideLetters(start))
+        {
+            var isBig = start is [0xfe, 0xff, ..] or [0, not 0, ..];
+            return new TextEncoding(isBig ? Encoding.BigEndianUnicode : Encoding.Unicode, "UTF-16");
+        }
+
+        var (whole, broken, isWestern) = CountLetters(source);
+        return broken == 0 ? _utf8
+            : whole > WholeForEachSlip * broken ? _utf8 with { IsBroken = true }
+            : isWestern ? new TextEncoding(Encoding.GetEncoding(1252), "cp1252")
+            : throw new SetupException(
+                $"{source.Name}: the text is neither UTF-8 nor UTF-16, and as cp1252 it makes no words. "
+                + "Say what it is, such as --encoding windows-1251.");
+    }
+
+    private static TextEncoding Named(string name)
+    {
+        try
+        {
+            return new TextEncoding(
+                int.TryParse(name.Replace("cp", "", StringComparison.OrdinalIgnoreCase), out var page)
+                    ? Encoding.GetEncoding(page) : Encoding.GetEncoding(name),
+                name);
+        }
+        catch (Exception unknown) when (unknown is ArgumentException or NotSupportedException)
+        {
+            throw new SetupException(
+                $"--encoding {name} is no encoding. There are utf-8, utf-16, windows-1252, windows-1251, shift_jis, "
+                + "gb18030, big5, euc-kr and others.",
+                unknown);
+        }
+    }
+
+    private static bool HasWideLetters(byte[] start)
+    {
+        var zeros = start.Count(letter => letter == 0);
+        return zeros * 3 > start.Length && zeros > 1;
+    }
+
+    // Letters beyond ASCII that are whole in UTF-8, bytes that are none, and whether the latter are letters of Windows.
+    private static (long Whole, long Broken, bool IsWestern) CountLetters(ByteSource source)
+    {
+        using var bytes = source.Open();
+        var buffer = new byte[1 << 17];
+        var (whole, broken, isWestern, kept) = (0L, 0L, true, 0);
+        var (accented, inLongRuns, rare, run) = (0L, 0L, 0L, 0);
+        while (true)
+        {
+            var read = bytes.Read(buffer.AsSpan(kept));
+            var rest = buffer.AsSpan(0, kept + read);
+            for (int next; (next = rest.IndexOfAnyExceptInRange((byte)0, (byte)0x7f)) >= 0;)
+            {
+                run = next == 0 ? run : 0;
+                rest = rest[next..];
+                var status = Rune.DecodeFromUtf8(rest, out _, out var length);
+                if (status == System.Buffers.OperationStatus.NeedMoreData && read > 0)
+                {
+                    break;
+                }
+
+                isWestern &= !_emptyInWestern.Contains(rest[0]) || status == System.Buffers.OperationStatus.Done;
+                rare += status != System.Buffers.OperationStatus.Done && _rareInWestern.Contains(rest[0]) ? 1 : 0;
+                whole += status == System.Buffers.OperationStatus.Done ? 1 : 0;
+                broken += status == System.Buffers.OperationStatus.Done ? 0 : 1;
+                accented += length;
+                run += length;
+                inLongRuns += run > LongestAccented ? length : 0;
+                rest = rest[length..];
+            }
+
+            if (read == 0)
+            {
+                isWestern &= inLongRuns * PlainForEachLong <= accented && rare * OtherForEachRare <= broken;
+                return (whole, broken, isWestern);
+            }
+
+            // A letter may lie across the end of the buffer.
+            kept = rest.IndexOfAnyExceptInRange((byte)0, (byte)0x7f) < 0 ? 0 : rest.Length;
+            rest[^kept..].CopyTo(buffer);
+        }
+    }
+}

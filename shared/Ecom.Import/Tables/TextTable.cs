@@ -1,0 +1,136 @@
+using Sylvan.Data.Csv;
+
+namespace Ecom.Import.Tables;
+
+/// <summary>Text whose fields are separated by commas, semicolons, tabs or bars, as its first lines show.</summary>
+public sealed class TextTable : Table
+{
+    private const int SampleLetters = 1 << 18;
+    private const int LargestRow = 1 << 24;
+    private const int MostSampled = 200;
+
+    private static readonly (char Sign, string Name)[] _separators =
+        [(',', "commas"), (';', "semicolons"), ('\t', "tabs"), ('|', "bars")];
+
+    private readonly ByteSource _source;
+    private readonly TextEncoding _encoding;
+    private readonly (char Sign, string Name) _separator;
+    private readonly bool _hasQuotes;
+
+    public TextTable(ByteSource source, TextEncoding encoding)
+    {
+        _source = source;
+        _encoding = encoding;
+        using var text = _encoding.Read(source);
+        var letters = new char[SampleLetters];
+        var sample = new string(letters, 0, text.ReadBlock(letters));
+        var isWhole = sample.Length < SampleLetters;
+        _separator = Array.Find(_separators, one => sample.StartsWith($"sep={one.Sign}", StringComparison.Ordinal));
+        if (_separator == default)
+        {
+            _separator = _separators.MaxBy(one => Evenness(sample, one.Sign, isWhole));
+        }
+
+        // Programs that write tabs often write quotation marks as they are.
+        _hasQuotes = _separator.Sign != '\t' || QuotesFields(sample);
+        Head = ReadHead(Open([]));
+    }
+
+    /// <summary>What stands between fields.</summary>
+    public char Separator => _separator.Sign;
+
+    /// <summary>The lines as they stand, without blank ones.</summary>
+    public IEnumerable<(int Number, string Text)> Lines => TextLines.Read(_source, _encoding);
+
+    public override string Form => _separator.Sign == ',' ? _encoding.Name : $"{_encoding.Name}, {_separator.Name}";
+
+    public override bool HasBrokenLetters => _encoding.IsBroken;
+
+    public override IReadOnlyList<string[]> Head { get; }
+
+    public override TableReader Open(IReadOnlyList<string> columns) =>
+        new Reader(Read(_encoding.Read(_source), _separator.Sign, _hasQuotes), _source.Name);
+
+    private static CsvDataReader Read(TextReader text, char separator, bool hasQuotes = true) =>
+        CsvDataReader.Create(text, new CsvDataReaderOptions
+        {
+            HasHeaders = false,
+            Delimiter = separator,
+            Quote = hasQuotes ? '"' : '\0',
+            // Numbers of orders begin with the sign that the library takes for a comment.
+            Comment = '\0',
+            CsvStyle = CsvStyle.Lax,
+            MaxBufferSize = LargestRow,
+        });
+
+    // Many columns, and the same number in most rows.
+    private static double Evenness(string sample, char separator, bool isWhole)
+    {
+        using var csv = Read(new StringReader(sample), separator);
+        var counts = new List<int>();
+        try
+        {
+            while (counts.Count < MostSampled && csv.Read())
+            {
+                if (csv.RowFieldCount > 1 || !csv.GetFieldSpan(0).IsWhiteSpace())
+                {
+                    counts.Add(csv.RowFieldCount);
+                }
+            }
+        }
+        catch (CsvFormatException)
+        {
+            return 0;
+        }
+
+        if (!isWhole && counts is { Count: > 1 and < MostSampled })
+        {
+            counts.RemoveAt(counts.Count - 1);
+        }
+
+        var even = counts.Where(count => count > 1).CountBy(count => count).DefaultIfEmpty().MaxBy(pair => pair.Value);
+        var share = (double)even.Value / Math.Max(1, counts.Count);
+        return share * share * even.Key;
+    }
+
+    private static bool QuotesFields(string sample) =>
+        sample.Split('\n').SelectMany(line => line.TrimEnd('\r').Split('\t'))
+            .Any(field => field is ['"', .., '"'] && field.Count(letter => letter == '"') % 2 == 0);
+
+    private sealed class Reader(CsvDataReader csv, string name) : TableReader
+    {
+        private int _next = 1;
+
+        public override int Count => csv.RowFieldCount;
+
+        public override ReadOnlySpan<char> this[int column] =>
+            column < csv.RowFieldCount ? csv.GetFieldSpan(column).Trim() : [];
+
+        public override bool Read()
+        {
+            try
+            {
+                if (!csv.Read())
+                {
+                    return false;
+                }
+            }
+            catch (Exception broken) when (broken is CsvFormatException or CsvRecordTooLargeException)
+            {
+                throw new SetupException(
+                    $"{name} line {_next}: a quotation mark is opened and not closed, or the file is incomplete.",
+                    broken);
+            }
+
+            Line = _next++;
+            for (var column = 0; column < csv.RowFieldCount; column++)
+            {
+                _next += csv.GetFieldSpan(column).Count('\n');
+            }
+
+            return true;
+        }
+
+        public override void Dispose() => csv.Dispose();
+    }
+}

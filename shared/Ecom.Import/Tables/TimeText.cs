@@ -1,0 +1,138 @@
+using System.Buffers;
+using System.Globalization;
+
+namespace Ecom.Import.Tables;
+
+/// <summary>What stands first in a date such as 05/03/2026.</summary>
+public enum DateOrder
+{
+    DayFirst,
+    MonthFirst,
+}
+
+/// <summary>
+/// Reads times as programs and people write them: ISO 8601, 05.03.2026 10:15, 3/5/26 9:05 PM, seconds since 1970 and
+/// smaller units, a spreadsheet's number of days, and months by name.
+/// </summary>
+public static class TimeText
+{
+    private const long Million = 1_000_000;
+    private const int FirstSerialDay = 20_000;
+    private const int LastSerialDay = 80_000;
+    private static readonly SearchValues<char> _digitsAndPoint = SearchValues.Create("0123456789.");
+
+    private static readonly TimeZoneInfo _elsewhere =
+        TimeZoneInfo.CreateCustomTimeZone("elsewhere", TimeSpan.FromHours(5), null, null);
+
+    /// <param name="text">The field.</param>
+    /// <param name="order">What a date of three short numbers means.</param>
+    /// <param name="zone">Zone of times that state none.</param>
+    /// <param name="time">The time.</param>
+    public static bool TryRead(ReadOnlySpan<char> text, DateOrder order, TimeZoneInfo zone, out DateTimeOffset time)
+    {
+        time = default;
+        text = text.Trim();
+        if (DateNumbers.TryRead(text, out var numbers, out var rest))
+        {
+            return numbers.ToDate(order) is { } date && ClockText.TryRead(rest, out var clock, out var stated)
+                && TryPlace(date + clock, stated, zone, out time);
+        }
+
+        if (text.IsEmpty || !text.ContainsAnyExcept(_digitsAndPoint))
+        {
+            return TryReadCount(text, zone, out time);
+        }
+
+        return (MonthNames.TryRead(text, out var day, out rest) && ClockText.TryRead(rest, out var hours, out var named)
+                && TryPlace(day + hours, named, zone, out time))
+            || TryReadNamed(text, zone, out time);
+    }
+
+    /// <summary>Whether the text says from which zone its time is.</summary>
+    public static bool StatesZone(ReadOnlySpan<char> text) =>
+        DateNumbers.TryRead(text.Trim(), out _, out var rest)
+            ? ClockText.TryRead(rest, out _, out var stated) && !stated.IsEmpty
+            : TryRead(text, DateOrder.DayFirst, TimeZoneInfo.Utc, out var here)
+                && TryRead(text, DateOrder.DayFirst, _elsewhere, out var there) && here == there;
+
+    private static bool TryPlace(
+        DateTime local, ReadOnlySpan<char> stated, TimeZoneInfo zone, out DateTimeOffset time)
+    {
+        time = default;
+        if (!ClockText.TryReadOffset(stated, out var by))
+        {
+            var named = stated.IsEmpty ? zone : ZoneNames.Find(stated);
+            if (named is null)
+            {
+                return false;
+            }
+
+            by = named.GetUtcOffset(local);
+        }
+
+        var isPlace = local.Ticks - by.Ticks is > 0 and < 3_155_378_975_999_999_999 && by.Duration().TotalHours <= 14;
+        time = isPlace ? new DateTimeOffset(local, by).ToUniversalTime() : default;
+        return isPlace;
+    }
+
+    // 20260311, 20260311091502, seconds since 1970 or thousandths and so on of them, days of a spreadsheet.
+    private static bool TryReadCount(ReadOnlySpan<char> text, TimeZoneInfo zone, out DateTimeOffset time)
+    {
+        time = default;
+        if (text.StartsWith("20") || text.StartsWith("19"))
+        {
+            var form = text.Length switch { 8 => "yyyyMMdd", 12 => "yyyyMMddHHmm", 14 => "yyyyMMddHHmmss", _ => null };
+            if (form is not null && DateTime.TryParseExact(
+                text, form, CultureInfo.InvariantCulture, DateTimeStyles.None, out var written))
+            {
+                return TryPlace(written, default, zone, out time);
+            }
+        }
+
+        if (!decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count))
+        {
+            return false;
+        }
+
+        if (count is >= FirstSerialDay and <= LastSerialDay)
+        {
+            return TryPlace(DateTime.FromOADate((double)count), default, zone, out time);
+        }
+
+        var point = text.IndexOf('.');
+        var ticks = (point < 0 ? text.Length : point) switch
+        {
+            9 or 10 => 10 * Million,
+            12 or 13 => 10_000,
+            15 or 16 => 10,
+            18 or 19 => 0.01m,
+            _ => 0,
+        };
+        time = ticks == 0 ? default : DateTimeOffset.UnixEpoch.AddTicks((long)(count * ticks));
+        return ticks != 0;
+    }
+
+    private static bool TryReadNamed(ReadOnlySpan<char> text, TimeZoneInfo zone, out DateTimeOffset time)
+    {
+        time = default;
+        // "10:15 PM" alone would be a time of today.
+        return HasWord(text)
+            && DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var named)
+            && TryPlace(named, named.Kind == DateTimeKind.Utc ? "UTC" : default(ReadOnlySpan<char>), zone, out time);
+    }
+
+    private static bool HasWord(ReadOnlySpan<char> text)
+    {
+        var letters = 0;
+        foreach (var letter in text)
+        {
+            letters = char.IsAsciiLetter(letter) ? letters + 1 : 0;
+            if (letters == 3)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}
