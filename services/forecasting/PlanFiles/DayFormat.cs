@@ -1,5 +1,5 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
+using Ecom.Import.Tables;
 
 namespace Ecom.Forecasting.PlanFiles;
 
@@ -7,53 +7,45 @@ namespace Ecom.Forecasting.PlanFiles;
 /// <remarks>03/04/2027 is one of two days. Which one another day of the same file may tell: 25/12/2027.</remarks>
 internal sealed partial class DayFormat
 {
-    private readonly bool _hasDayFirst;
-    private readonly bool _hasMonthFirst;
+    private readonly DateOrder? _order;
 
     /// <param name="fields">All fields of the file.</param>
     public DayFormat(IEnumerable<string> fields)
     {
-        foreach (var (first, second) in fields.Select(field => Short().Match(field)).Where(day => day.Success)
-            .Select(day => (Part(day, 1), Part(day, 3))))
-        {
-            _hasDayFirst |= first > 12;
-            _hasMonthFirst |= second > 12;
-        }
+        var dates = fields.Select(Parse).OfType<DateNumbers>().Where(date => !date.BeginsWithYear).ToArray();
+        var (hasDayFirst, hasMonthFirst) = (dates.Any(date => date.First > 12), dates.Any(date => date.Second > 12));
+        _order = hasDayFirst == hasMonthFirst ? null : hasDayFirst ? DateOrder.DayFirst : DateOrder.MonthFirst;
     }
 
     /// <returns>The day, or why it is none.</returns>
     public (DateOnly Day, string? Problem) Read(string text)
     {
-        if (Long().Match(text) is { Success: true } whole)
-        {
-            return Day(Part(whole, 1), Part(whole, 3), Part(whole, 4), text);
-        }
-
-        if (Short().Match(text) is not { Success: true } day)
+        if (Parse(text) is not { } date)
         {
             return (default, $"'{text}' is not a date: write it like 2027-03-31.");
         }
 
-        var (first, second, year) = (Part(day, 1), Part(day, 3), Part(day, 4));
-        var isDayFirst = day.Groups[2].Value == "." || first > 12 || (_hasDayFirst && !_hasMonthFirst);
-        return first == second || isDayFirst ? Day(year, second, first, text)
-            : second > 12 || (_hasMonthFirst && !_hasDayFirst) ? Day(year, first, second, text)
-            : (default, $"'{text}' can be two days: write {year}-{second:00}-{first:00} or "
-                + $"{year}-{first:00}-{second:00}.");
+        var year = date.BeginsWithYear ? date.First : date.Third;
+        var order = text.Contains('.', StringComparison.Ordinal) || date.First > 12 ? DateOrder.DayFirst
+            : date.IsOpen ? _order
+            : DateOrder.MonthFirst;
+        if (order is null)
+        {
+            return (default, $"'{text}' can be two days: write {year}-{date.Second:00}-{date.First:00} or "
+                + $"{year}-{date.First:00}-{date.Second:00}.");
+        }
+
+        // The year is taken as written, because ToDate would read 0001 as 2001.
+        return year > 0 && date.ToDate(order.Value) is { } day
+            ? (new DateOnly(year, day.Month, day.Day), null)
+            : (default, $"'{text}' is not a day of the calendar.");
     }
 
-    private static (DateOnly Day, string? Problem) Day(int year, int month, int day, string text) =>
-        year > 0 && month is >= 1 and <= 12 && day >= 1 && day <= DateTime.DaysInMonth(year, month)
-            ? (new DateOnly(year, month, day), null)
-            : (default, $"'{text}' is not a day of the calendar.");
+    private static DateNumbers? Parse(string text) =>
+        AcceptedForms().IsMatch(text) && DateNumbers.TryRead(text, out var date, out _) ? date : null;
 
-    private static int Part(Match day, int group) =>
-        int.Parse(day.Groups[group].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture);
-
-    // A day that went through a program may have got a midnight.
-    [GeneratedRegex("""^([0-9]{4})([-/.])([0-9]{1,2})\2([0-9]{1,2})(?:[T ]0?0:00(?::00(?:\.0+)?)?Z?)?$""")]
-    private static partial Regex Long();
-
-    [GeneratedRegex("""^([0-9]{1,2})([-/.])([0-9]{1,2})\2([0-9]{4})(?: 0?0:00(?::00)?)?$""")]
-    private static partial Regex Short();
+    // A plan needs a four-digit year and no time other than midnight, which programs may add.
+    [GeneratedRegex(@"^\d{4}([-/.])\d\d?\1\d\d?(?:[T ]0?0:00(?::00(?:\.0+)?)?Z?)?$"
+        + @"|^\d\d?([-/.])\d\d?\2\d{4}(?: 0?0:00(?::00)?)?$")]
+    private static partial Regex AcceptedForms();
 }

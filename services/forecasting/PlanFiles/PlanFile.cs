@@ -1,3 +1,6 @@
+using Ecom.Import;
+using Ecom.Import.Tables;
+using Ecom.ServiceDefaults.Cleaning;
 using Ecom.ServiceDefaults.Http;
 using Microsoft.Net.Http.Headers;
 
@@ -10,8 +13,6 @@ internal sealed class PlanFile
 
     // Above the header may stand a title.
     private const int HighestHeader = 10;
-
-    private static readonly char[] _separators = [',', ';', '\t', '|'];
 
     private readonly List<WrongLine> _wrong = [];
     private readonly FileText _text;
@@ -30,8 +31,15 @@ internal sealed class PlanFile
         using var bytes = new MemoryStream();
         await request.Body.CopyToAsync(bytes, cancellation);
         var charset = MediaTypeHeaderValue.TryParse(request.ContentType, out var type) ? type.Charset.Value : null;
-        var text = FileText.Of(bytes.GetBuffer().AsSpan(0, (int)bytes.Length), charset?.Trim('"'));
-        return new PlanFile(text, [.. LinesOf(text.Text, needed, others)]);
+        var text = FileText.Of(bytes.ToArray(), charset?.Trim('"'));
+        try
+        {
+            return new PlanFile(text, [.. LinesOf(text.Text, needed, others)]);
+        }
+        catch (SetupException unreadable)
+        {
+            throw new BadHttpRequestException(unreadable.Message);
+        }
     }
 
     /// <summary>Reads the lines one after the other; what cannot be read is listed as wrong.</summary>
@@ -71,8 +79,8 @@ internal sealed class PlanFile
     private static IEnumerable<PlanLine> LinesOf(string text, string[] needed, string[] others)
     {
         string[] known = [.. needed, .. others];
-        var (separator, header) = _separators
-            .SelectMany(one => DelimitedRow.In(text, one).Take(HighestHeader).Select(row => (Separator: one, Row: row)))
+        var (separator, header) = TextTable.Separators
+            .SelectMany(one => ReadRows(text, one).Take(HighestHeader).Select(row => (Separator: one, Row: row)))
             .FirstOrDefault(one => needed.All(column => Names(one.Row, column)));
         if (header is null)
         {
@@ -93,7 +101,7 @@ internal sealed class PlanFile
                     + $"Known are {string.Join(", ", known)}.");
         }
 
-        var rows = DelimitedRow.In(text, separator).SkipWhile(row => row.Line <= header.Line).Take(MostLines + 1)
+        var rows = ReadRows(text, separator).SkipWhile(row => row.Line <= header.Line).Take(MostLines + 1)
             .ToArray();
         if (rows.Length is 0 or > MostLines)
         {
@@ -105,12 +113,18 @@ internal sealed class PlanFile
         return rows.Select(row => new PlanLine(row.Line, columns, row.Fields, days));
     }
 
-    private static bool Names(DelimitedRow row, string column) =>
+    private static IEnumerable<Row> ReadRows(string text, char separator) => TextRows.Read(text, separator)
+        .Select(row => new Row(row.Line, Array.ConvertAll(row.Fields, field => CleanText.Clean(field) ?? "")))
+        .Where(row => Array.Exists(row.Fields, field => field.Length > 0));
+
+    private static bool Names(Row row, string column) =>
         Array.Exists(row.Fields, name => IsSame(column, name));
 
     // "First day", "first_day" and "FIRSTDAY" are the column firstDay.
     private static bool IsSame(string column, string name) => string.Equals(
         column, string.Concat(name.Where(char.IsLetterOrDigit)), StringComparison.OrdinalIgnoreCase);
+
+    private sealed record Row(int Line, string[] Fields);
 }
 
 /// <summary>What came of a file.</summary>

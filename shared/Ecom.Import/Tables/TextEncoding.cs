@@ -25,6 +25,8 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
     private const int OtherForEachRare = 4;
     private static readonly TextEncoding _utf8 = new(Encoding.UTF8, "UTF-8");
 
+    static TextEncoding() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+
     /// <summary>The text from its beginning, without a byte-order mark.</summary>
     public StreamReader Read(ByteSource source) =>
         new(source.Open(), Encoding, detectEncodingFromByteOrderMarks: true, bufferSize: 1 << 16);
@@ -33,27 +35,41 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
     /// <exception cref="SetupException">It is none of these, or no encoding has the stated name.</exception>
     public static TextEncoding Of(ByteSource source, string? stated = null)
     {
-        Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
         if (stated is not null)
         {
             return Named(stated);
         }
 
-        var start = source.Start(SampleBytes);
-        if (start is [0xff, 0xfe, ..] or [0xfe, 0xff, ..] || HasWideLetters(start))
+        if (FindUtf16(source) is { } utf16)
         {
-            var isBig = start is [0xfe, 0xff, ..] or [0, not 0, ..];
-            return new TextEncoding(isBig ? Encoding.BigEndianUnicode : Encoding.Unicode, "UTF-16");
+            return utf16;
         }
 
         var (whole, broken, isWestern) = CountLetters(source);
         return broken == 0 ? _utf8
             : whole > WholeForEachSlip * broken ? _utf8 with { IsBroken = true }
-            : isWestern ? new TextEncoding(Encoding.GetEncoding(1252), "cp1252")
+            : isWestern ? Named("cp1252")
             : throw new SetupException(
                 $"{source.Name}: the text is neither UTF-8 nor UTF-16, and as cp1252 it makes no words. "
                 + "Say what it is, such as --encoding windows-1251.");
     }
+
+    /// <summary>Detects UTF-16 and UTF-8, even if damaged, and reads any other text in the given code page.</summary>
+    /// <exception cref="SetupException">The code page is needed and unknown.</exception>
+    public static TextEncoding Detect(ByteSource source, string fallbackCodePage) =>
+        FindUtf16(source) ?? CountLetters(source) switch
+        {
+            (_, 0, _) => _utf8,
+            var (valid, invalid, _) when valid > invalid => _utf8 with { IsBroken = true },
+            _ => Named(fallbackCodePage),
+        };
+
+    private static TextEncoding? FindUtf16(ByteSource source) => source.Start(SampleBytes) switch
+    {
+        [0xfe, 0xff, ..] or [0, not 0, ..] => new(Encoding.BigEndianUnicode, "UTF-16"),
+        [0xff, 0xfe, ..] or [not 0, 0, ..] => new(Encoding.Unicode, "UTF-16"),
+        var start => HasWideLetters(start) ? new(Encoding.Unicode, "UTF-16") : null,
+    };
 
     private static TextEncoding Named(string name)
     {

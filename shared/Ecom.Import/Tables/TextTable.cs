@@ -36,6 +36,9 @@ public sealed class TextTable : Table
         Head = ReadHead(Open([]));
     }
 
+    /// <summary>The supported field separators, in order of preference.</summary>
+    public static IEnumerable<char> Separators => _separators.Select(separator => separator.Sign);
+
     /// <summary>What stands between fields.</summary>
     public char Separator => _separator.Sign;
 
@@ -51,7 +54,12 @@ public sealed class TextTable : Table
     public override TableReader Open(IReadOnlyList<string> columns) =>
         new Reader(Read(_encoding.Read(_source), _separator.Sign, _hasQuotes), _source.Name);
 
-    private static CsvDataReader Read(TextReader text, char separator, bool hasQuotes = true) =>
+    /// <summary>Opens text that is in memory, and so needs no limit on the length of a row.</summary>
+    internal static TableReader Open(string text, char separator) =>
+        new Reader(Read(new StringReader(text), separator, maxRowLength: int.MaxValue), "text");
+
+    private static CsvDataReader Read(
+        TextReader text, char separator, bool hasQuotes = true, int maxRowLength = LargestRow) =>
         CsvDataReader.Create(text, new CsvDataReaderOptions
         {
             HasHeaders = false,
@@ -60,7 +68,7 @@ public sealed class TextTable : Table
             // Numbers of orders begin with the sign that the library takes for a comment.
             Comment = '\0',
             CsvStyle = CsvStyle.Lax,
-            MaxBufferSize = LargestRow,
+            MaxBufferSize = maxRowLength,
         });
 
     // Many columns, and the same number in most rows.

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Xml;
 using System.Xml.Linq;
-using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Tables;
 

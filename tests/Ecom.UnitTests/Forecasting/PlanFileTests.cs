@@ -17,6 +17,8 @@ public sealed class PlanFileTests
     [InlineData("count\tday\tshare\tid\r1200\t2027-12-25 00:00:00\t20 %\tcafé\r")]
     [InlineData("Plan, final\n\n\"id\",share,DAY,count,,\n\n\"café\",\"0,2\",25/12/2027,1200.0,,\n,,,,,")]
     [InlineData("sep=;\nid;share;day;count\ncafe\u0301;.2;12/25/2027;1 200")]
+    [InlineData("id, share, day, count\n \"café\" , \"0,2\", 2027/12/25, 1200")]
+    [InlineData("Plan\rid|share|day|count\r\n\ncafé|0.2|25-12-2027 0:00|1200\r")]
     public async Task The_same_sheet_saved_otherwise_tells_the_same(string sheet)
     {
         byte[][] saved =
@@ -74,6 +76,7 @@ public sealed class PlanFileTests
     [InlineData("id,share,day,Day\na,1,2027-01-01,2027-01-01\n", "day")]
     [InlineData("id,share,day,count\n\n", "There are no lines")]
     [InlineData("id,share,day,count\n\"a,1,2027-01-01,1\n", "Line 2 opens a quote")]
+    [InlineData("id,share,day\r\n\r\na,1,2027-01-01\r\nb,1, \"", "Line 4 opens a quote")]
     [InlineData("PK\u0003\u0004\u0014\0\u0006", "no text")]
     [InlineData("", "must name")]
     public async Task What_is_no_such_sheet_is_refused_with_the_reason(string text, string reason)
@@ -81,6 +84,17 @@ public sealed class PlanFileTests
         var refused = await Assert.ThrowsAsync<BadHttpRequestException>(() => ReadAsync(Encoding.UTF8.GetBytes(text)));
 
         Assert.Contains(reason, refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_sheet_may_have_20000_lines_and_no_more()
+    {
+        var sheet = "id,share,day\n" + string.Concat(Enumerable.Repeat("a,1,2027-01-01\n\n", 20_000));
+
+        Assert.Equal(20_000, (await ReadAsync(Encoding.UTF8.GetBytes(sheet))).Answer().Lines);
+        var error = await Assert.ThrowsAsync<BadHttpRequestException>(
+            () => ReadAsync(Encoding.UTF8.GetBytes(sheet + "b")));
+        Assert.Contains("At most 20000 lines", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
