@@ -53,7 +53,7 @@ internal static class ProductStore
                 or excluded.stock_told_at > coalesce(p.stock_told_at, p.changed_at)
             returning p.product_id, p.version, p.event_id, p.stock_told_at
         )
-        select product_id, version, event_id, stock_told_at from changed
+        select product_id, version, event_id, stock_told_at as stock_reported_at from changed
         union all
         select p.product_id, p.version, p.event_id, p.stock_told_at from products p join incoming using (product_id)
         where product_id not in (select product_id from changed)

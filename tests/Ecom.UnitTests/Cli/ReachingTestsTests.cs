@@ -6,6 +6,7 @@ public sealed class ReachingTestsTests
 {
     private static readonly ReachingTests _tests = new(new Dictionary<string, string>
     {
+        ["shared/Ecom.Import/Ecom.Import.csproj"] = "<Project />",
         ["shared/Ecom.Rules/Ecom.Rules.csproj"] = "<Project />",
         ["services/fraud/Ecom.Fraud.csproj"] =
             """<ProjectReference Include="../../shared/Ecom.Rules/Ecom.Rules.csproj" />""",
@@ -66,6 +67,7 @@ public sealed class ReachingTestsTests
     [InlineData("tests/Golden/order.json", "Shops.PageTests")]
     [InlineData("deploy/cli/Maps/shop.json", "Shops.CommandTests Shops.PageTests")]
     [InlineData("deploy/cli/Gone.cs", "Shops.CommandTests")]
+    [InlineData("shared/Ecom.Import/Presets/orders.json", "Shops.CommandTests")]
     [InlineData("docs/operate/install.md", "")]
     public void A_change_reaches_the_tests_that_use_it_directly_or_through_others(string path, string expected) =>
         Assert.Equal(expected, string.Join(' ', _tests.Of([path])!));
