@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Storage;
@@ -19,7 +20,7 @@ internal static class RingEndpoints
         var rings = app.MapGroup("/v1/rings").RequireScope(Scopes.Fraud);
         rings.MapGet("", GetRings)
             .WithName(nameof(GetRings))
-            .WithSummary("Rings with at least so many customers, by last growth.");
+            .WithSummary("Lists rings with at least minCustomers customers (default 2), ordered by last growth.");
         rings.MapGet("/{ringId:guid}", GetRing)
             .WithName(nameof(GetRing))
             .ProducesErrors(404)
@@ -30,13 +31,15 @@ internal static class RingEndpoints
         RingReader rings,
         [AsParameters] PositionPaging paging,
         CancellationToken cancellation,
-        int least = Smallest,
+        int? minCustomers = null,
+        [Description("Deprecated. Use minCustomers.")] int least = Smallest,
         int limit = 100)
     {
         var problems = paging.Validate(limit);
-        if (least is < Smallest or > Largest)
+        if ((minCustomers ?? least) is < Smallest or > Largest)
         {
-            problems[nameof(least)] = [$"Must be between {Smallest} and {Largest}."];
+            problems[minCustomers is null ? nameof(least) : nameof(minCustomers)] =
+                [$"Must be between {Smallest} and {Largest}."];
         }
 
         if (problems.Count > 0)
@@ -44,7 +47,7 @@ internal static class RingEndpoints
             return TypedResults.ValidationProblem(problems);
         }
 
-        var found = await rings.ListAsync(least, paging.Position, limit, cancellation);
+        var found = await rings.ListAsync(minCustomers ?? least, paging.Position, limit, cancellation);
         return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
     }
 

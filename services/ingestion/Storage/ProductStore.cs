@@ -54,7 +54,7 @@ internal static class ProductStore
                 or excluded.stock_told_at > coalesce(p.stock_told_at, p.changed_at)
             returning p.product_id, p.version, p.event_id, p.stock_told_at
         )
-        select product_id, version, event_id, stock_told_at from changed
+        select product_id, version, event_id, stock_told_at as stock_reported_at from changed
         union all
         select p.product_id, p.version, p.event_id, p.stock_told_at from products p join incoming using (product_id)
         where product_id not in (select product_id from changed)
@@ -117,7 +117,7 @@ internal static class ProductStore
                 Prices = products.Select(p => p.Price?.Amount).ToArray(),
                 Currencies = products.Select(p => p.Price?.Currency).ToArray(),
                 Stocks = products.Select(p => p.Stock).ToArray(),
-                StocksToldAt = products.Select(p => p.StockToldAt).ToArray(),
+                StocksToldAt = products.Select(p => p.StockReportedAt).ToArray(),
                 Actives = products.Select(p => p.Active).ToArray(),
                 ChangedAt = products.Select(p => p.ChangedAt).ToArray(),
                 Froms = products.Select(p => p.AvailableFrom).ToArray(),
@@ -143,7 +143,7 @@ internal sealed record ProductVersion
     public required Guid EventId { get; init; }
 
     /// <summary>When its stock was sent; null if that is unknown.</summary>
-    public required DateTimeOffset? StockToldAt { get; init; }
+    public required DateTimeOffset? StockReportedAt { get; init; }
 }
 
 /// <summary>A product as it was last sent.</summary>

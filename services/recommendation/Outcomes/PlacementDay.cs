@@ -29,7 +29,7 @@ internal sealed record PlacementDay
     /// <summary>The number of degraded responses.</summary>
     public required long Degraded { get; init; }
 
-    /// <summary>Answers that took longer than <c>Recommendation:SlowAnswer</c>.</summary>
+    /// <summary>Answers that took longer than <c>Recommendation:SlowResponseThreshold</c>.</summary>
     public required long Slow { get; init; }
 
     /// <summary>Products of an answer that were clicked.</summary>
