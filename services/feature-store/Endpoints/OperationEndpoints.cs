@@ -1,6 +1,6 @@
-using Ecom.FeatureStore.Storage;
 using Ecom.Features;
 using Ecom.Features.Online;
+using Ecom.FeatureStore.Storage;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.Online;
 using Ecom.ServiceDefaults.OpenApi;
@@ -124,3 +124,101 @@ internal sealed record DefinitionsAnswer(string Version, IReadOnlyList<Definitio
 /// <param name="Generation">The generation of online state that is being served.</param>
 /// <param name="Kinds">The newest event of each kind.</param>
 internal sealed record FreshnessAnswer(DateTimeOffset At, int Generation, IReadOnlyList<KindFreshnessAnswer> Kinds);
+
+/// <summary>One definition.</summary>
+internal sealed record DefinitionAnswer
+{
+    public required string Name { get; init; }
+
+    /// <summary>The kind of entity that the features describe, such as customer.</summary>
+    public required string Entity { get; init; }
+
+    /// <summary>The kinds of events that are aggregated.</summary>
+    public required IReadOnlyList<ShopEventKind> Events { get; init; }
+
+    /// <summary>The conditions that an event must meet.</summary>
+    public required IReadOnlyList<FieldEquals> Filter { get; init; }
+
+    public required Aggregation Aggregation { get; init; }
+
+    /// <summary>The event field that is aggregated. Null if events are only counted.</summary>
+    public EventField? Of { get; init; }
+
+    /// <summary>The number that values are divided by: 100 turns hundredths into units.</summary>
+    public required int Divisor { get; init; }
+
+    /// <summary>The value when the window contains no event.</summary>
+    public double? Default { get; init; }
+
+    public required FeatureType Type { get; init; }
+
+    public required string Description { get; init; }
+
+    public required string Owner { get; init; }
+
+    /// <summary>One feature for each time window.</summary>
+    public required IReadOnlyList<WindowAnswer> Features { get; init; }
+}
+
+/// <summary>One feature: the definition at one window, held in tiles of one length.</summary>
+/// <param name="Name">The feature's name.</param>
+/// <param name="WindowSeconds">The length of the window in seconds.</param>
+/// <param name="Tile">The length of the time buckets in which events are aggregated.</param>
+internal sealed record WindowAnswer(string Name, double WindowSeconds, TileLevel Tile);
+
+/// <summary>The newest event of one kind.</summary>
+/// <param name="Kind">The kind of event.</param>
+/// <param name="EventAt">The time at which the event happened.</param>
+/// <param name="EventAgeSeconds">The seconds since it happened.</param>
+/// <param name="RecordedAt">The time at which it was recorded.</param>
+/// <param name="RecordedAgeSeconds">The seconds since it was recorded.</param>
+internal sealed record KindFreshnessAnswer(
+    string Kind, DateTimeOffset EventAt, double EventAgeSeconds, DateTimeOffset RecordedAt, double RecordedAgeSeconds);
+
+/// <summary>Distributions of the features of one kind of entity.</summary>
+/// <param name="Entity">The kind of entity, such as customer.</param>
+/// <param name="Entities">The number of entities in the sample.</param>
+/// <param name="Features">The distribution of each feature.</param>
+internal sealed record StatisticsAnswer(string Entity, int Entities, IReadOnlyList<FeatureStatistics> Features);
+
+/// <summary>Distribution of one feature; null numbers where it is a text or never had a value.</summary>
+internal sealed record FeatureStatistics
+{
+    public required string Name { get; init; }
+
+    /// <summary>Share of entities without an event in the window, 0 to 1; null without entities.</summary>
+    public double? DefaultShare { get; init; }
+
+    /// <summary>The mean, in the feature's unit.</summary>
+    public double? Mean { get; init; }
+
+    /// <summary>The smallest value.</summary>
+    public double? Min { get; init; }
+
+    /// <summary>The median.</summary>
+    public double? Median { get; init; }
+
+    /// <summary>The 95th percentile.</summary>
+    public double? Percentile95 { get; init; }
+
+    /// <summary>The largest value.</summary>
+    public double? Max { get; init; }
+
+    public static FeatureStatistics Of(string name, IReadOnlyList<FeatureValue> values)
+    {
+        double[] numbers = [.. values.Select(value => value.Number).OfType<double>().Order()];
+        return new FeatureStatistics
+        {
+            Name = name,
+            DefaultShare = values.Count == 0 ? null : values.Count(value => value.IsDefault) / (double)values.Count,
+            Mean = numbers.Length == 0 ? null : numbers.Average(),
+            Min = At(0),
+            Median = At(0.5),
+            Percentile95 = At(0.95),
+            Max = At(1),
+        };
+
+        double? At(double share) =>
+            numbers.Length == 0 ? null : numbers[(int)Math.Ceiling(share * (numbers.Length - 1))];
+    }
+}

@@ -1,6 +1,7 @@
+using System.ComponentModel.DataAnnotations;
 using System.Runtime.CompilerServices;
-using Ecom.FeatureStore.Storage;
 using Ecom.Features;
+using Ecom.FeatureStore.Storage;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -139,4 +140,86 @@ internal static class TrainingSetEndpoints
 
         return found;
     }
+}
+
+/// <summary>Body of a request for a training set.</summary>
+/// <example>
+/// {"entity": "customer", "features": ["customer_orders_30d"], "rows": [{"id": "ann",
+///  "at": "2026-03-01T00:00:00Z"}], "labels": [{"name": "orders", "events": ["OrderPlaced"],
+///  "window": "30.00:00:00"}]}
+/// </example>
+internal sealed record TrainingSetAsked
+{
+    /// <summary>customer, product, session, device, ip or card.</summary>
+    [Required]
+    public string? Entity { get; init; }
+
+    /// <summary>Features wanted; empty or absent is all.</summary>
+    public IReadOnlyList<string>? Features { get; init; }
+
+    /// <summary>The rows wanted. Absent: one for every entity known at <see cref="At"/>.</summary>
+    public IReadOnlyList<RowAsked>? Rows { get; init; }
+
+    /// <summary>One instant for every entity that had an event before it, in place of rows.</summary>
+    public DateTimeOffset? At { get; init; }
+
+    /// <summary>What to count after each row's instant.</summary>
+    public IReadOnlyList<LabelAsked>? Labels { get; init; }
+}
+
+/// <summary>One row that is asked for.</summary>
+internal sealed record RowAsked
+{
+    /// <summary>The entity's id.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>Events before this instant count.</summary>
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>Handed back as it is.</summary>
+    public double? Label { get; init; }
+}
+
+/// <summary>A label: events of the entity from the row's instant on, within a window.</summary>
+internal sealed record LabelAsked
+{
+    /// <summary>The label's name in the response.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>Kinds that count, for example "OrderPlaced".</summary>
+    public required IReadOnlyList<ShopEventKind> Events { get; init; }
+
+    /// <summary>Whether amounts are summed (minor units) rather than events counted.</summary>
+    public bool Sum { get; init; }
+
+    /// <summary>How far it looks, "days.hours:minutes:seconds".</summary>
+    public required TimeSpan Window { get; init; }
+
+    /// <summary>Events from this instant on are treated as not known yet; absent knows all.</summary>
+    public DateTimeOffset? KnownBefore { get; init; }
+}
+
+/// <summary>A row of a training set.</summary>
+internal sealed record TrainingRow
+{
+    /// <summary>Position of the row in the request, from 0.</summary>
+    public required int Row { get; init; }
+
+    /// <summary>The entity's id.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>The time at which the features were computed. Only earlier events count.</summary>
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>The label that the request gave for this row.</summary>
+    public double? Label { get; init; }
+
+    /// <summary>The computed labels by name: event counts, or sums in minor units of the base currency.</summary>
+    public required IReadOnlyDictionary<string, double> Labels { get; init; }
+
+    /// <summary>Labels whose window was not over yet, so that they may still grow; null if there are none.</summary>
+    public IReadOnlyList<string>? Unfinished { get; init; }
+
+    /// <summary>Number, text or null (missing) by feature name.</summary>
+    public required IReadOnlyDictionary<string, object?> Features { get; init; }
 }

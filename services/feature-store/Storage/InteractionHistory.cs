@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization;
 using Ecom.Features;
 using Npgsql;
 using NpgsqlTypes;
@@ -178,4 +179,81 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
         Cost = row.GetFieldValue<long?>(12),
         Coupon = row.IsDBNull(13) ? null : row.GetString(13),
     };
+}
+
+/// <summary>One thing that a customer or visitor did with a product; a line of the NDJSON answer.</summary>
+internal sealed record InteractionRow
+{
+    /// <summary>Known customer; also of an anonymous event whose browser is known by now.</summary>
+    public string? CustomerId { get; init; }
+
+    /// <summary>Anonymous id; null when the customer is known.</summary>
+    public string? AnonymousId { get; init; }
+
+    public required string ProductId { get; init; }
+
+    /// <summary>Kind of event, for example "ProductViewed" or "ProductBought".</summary>
+    public required string Kind { get; init; }
+
+    /// <summary>How much the event says of liking: see <see cref="InteractionHistory.WeightOf"/>.</summary>
+    public required double Weight { get; init; }
+
+    /// <summary>1 to 5; null if it is not a review.</summary>
+    public double? Rating { get; init; }
+
+    public required DateTimeOffset At { get; init; }
+}
+
+/// <summary>One order; a line of the NDJSON answer.</summary>
+internal sealed record OrderRow
+{
+    public required string OrderId { get; init; }
+
+    public string? CustomerId { get; init; }
+
+    public string? AnonymousId { get; init; }
+
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>Order total, minor units of the base currency.</summary>
+    public required long Amount { get; init; }
+
+    /// <summary>Whether it was cancelled before the end of the asked range.</summary>
+    public required bool Cancelled { get; init; }
+
+    /// <summary>
+    /// What went back before the end of the asked range, minor units of the base currency. A refund that names no order
+    /// is one of the customer's last order before it.
+    /// </summary>
+    public required long Refunded { get; init; }
+
+    /// <summary>Codes of the whole order, with commas between them; absent if there was none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Coupon { get; init; }
+
+    public required IReadOnlyList<OrderRowLine> Lines { get; init; }
+}
+
+/// <summary>One product of an order.</summary>
+internal sealed record OrderRowLine
+{
+    public required string ProductId { get; init; }
+
+    /// <summary>The number of units.</summary>
+    public required long Quantity { get; init; }
+
+    /// <summary>Units times price, minor units of the base currency.</summary>
+    public required long Amount { get; init; }
+
+    /// <summary>Units times list price, minor units of the base currency; absent if the shop stated none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? ListAmount { get; init; }
+
+    /// <summary>What the units cost the shop, minor units of the base currency; absent if it did not say.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Cost { get; init; }
+
+    /// <summary>Code that lowered the price; absent if there was none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Coupon { get; init; }
 }

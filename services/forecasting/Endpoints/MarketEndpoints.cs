@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Ecom.Contracts.Forecasts;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.PlanFiles;
@@ -154,3 +155,52 @@ internal static class MarketEndpoints
 /// <summary>Prices that were taken.</summary>
 /// <param name="Taken">The number of prices that were accepted.</param>
 internal sealed record MarketAnswer(int Taken);
+
+/// <summary>What somebody else sells a product for, as it is sent.</summary>
+/// <example>
+/// {"productId": "mug", "competitor": "Other Shop", "price": 1199, "observedAt": "2026-03-01T09:00:00Z"}
+/// </example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record MarketPriceRequest
+{
+    public required string ProductId { get; init; }
+
+    /// <summary>Who sells it, always the same for the same seller.</summary>
+    public required string Competitor { get; init; }
+
+    /// <summary>Minor units of its currency.</summary>
+    public required long Price { get; init; }
+
+    /// <summary>ISO 4217 code; default the base currency. Forecasts count with that one only.</summary>
+    public string? Currency { get; init; }
+
+    public required DateTimeOffset ObservedAt { get; init; }
+
+    /// <summary>Where it was seen.</summary>
+    public string? Source { get; init; }
+
+    public MarketPriceObserved As(string baseCurrency) => new()
+    {
+        ProductId = ProductId,
+        Competitor = Competitor,
+        Price = Price,
+        Currency = Currency ?? baseCurrency,
+        ObservedAt = ObservedAt,
+        Source = Source,
+    };
+}
+
+/// <summary>Where prices are going. Amounts are minor units of the base currency.</summary>
+/// <param name="ProductId">The product.</param>
+/// <param name="FirstDay">First day of the first week.</param>
+/// <param name="Price">List price of today; null if unknown.</param>
+/// <param name="Own">What customers of the shop are expected to pay; null where that moved too seldom to tell.</param>
+/// <param name="Market">What others are expected to ask, the middle one; null where that moved too seldom.</param>
+/// <param name="Competitors">The latest price of each.</param>
+internal sealed record PriceForecastAnswer(
+    string ProductId,
+    DateOnly FirstDay,
+    long? Price,
+    PriceForecast? Own,
+    PriceForecast? Market,
+    IReadOnlyList<MarketPrice> Competitors);

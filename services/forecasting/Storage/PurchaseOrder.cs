@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Ecom.Forecasting.Storage;
 
 /// <summary>What was ordered of one product, and what has come of it.</summary>
@@ -43,4 +45,36 @@ internal sealed record PurchaseOrder
 
     /// <summary>Client of the key that cancelled it.</summary>
     public string? CancelledBy { get; init; }
+}
+
+/// <summary>What was ordered on a proposal.</summary>
+/// <example>{"quantity": 144}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record PlacedOrder
+{
+    /// <summary>Units; default what was proposed.</summary>
+    public int? Quantity { get; init; }
+
+    /// <summary>When they are expected; default at the end of the lead time.</summary>
+    public DateTimeOffset? ExpectedAt { get; init; }
+}
+
+/// <summary>An order that was placed without a proposal.</summary>
+/// <example>{"productId": "mug", "quantity": 120, "unitCost": 350}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record HandPlacedOrder
+{
+    public required string ProductId { get; init; }
+
+    /// <summary>Units.</summary>
+    public required int Quantity { get; init; }
+
+    /// <summary>When they are expected; default at the end of the lead time.</summary>
+    public DateTimeOffset? ExpectedAt { get; init; }
+
+    /// <summary>From whom; default who sells the product to the shop.</summary>
+    public string? Supplier { get; init; }
+
+    /// <summary>What one unit costs, minor units of the base currency; default as the product's supply says.</summary>
+    public long? UnitCost { get; init; }
 }

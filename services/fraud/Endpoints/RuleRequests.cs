@@ -1,5 +1,7 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
 using Ecom.Fraud.Storage;
@@ -128,4 +130,70 @@ internal sealed record RuleVersionResponse
 
     /// <summary>What it did since it runs in the shadow; null if it never did.</summary>
     public required ShadowCounts? Shadow { get; init; }
+}
+
+/// <summary>A draft.</summary>
+/// <example>
+/// {"code": "large_foreign_card", "when": "amount >= 100000 and card_country != billing_country", "weight": 0.4,
+///  "action": "Review", "text": "A large payment with a foreign card."}
+/// </example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record DraftRequest
+{
+    /// <summary>The text form; or give <see cref="Expression"/>.</summary>
+    public string? When { get; init; }
+
+    /// <summary>The JSON form; or give <see cref="When"/>.</summary>
+    public JsonElement? Expression { get; init; }
+
+    /// <summary>The rule; a new name makes a new rule.</summary>
+    [Required]
+    public string? Code { get; init; }
+
+    /// <summary>How much suspicion it adds, from 0 to 1.</summary>
+    public double Weight { get; init; }
+
+    /// <summary>What it does besides. Default: nothing, the score decides.</summary>
+    public RuleAction Action { get; init; }
+
+    /// <summary>One sentence for people.</summary>
+    [Required]
+    public string? Text { get; init; }
+
+    /// <summary>Why there is this version.</summary>
+    public string? Note { get; init; }
+}
+
+/// <summary>What to explain a condition by: a stored payment, or values.</summary>
+/// <example>{"when": "amount >= 100000", "features": {"amount": 125000}}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record ExplainRequest
+{
+    /// <summary>The text form; or give <see cref="Expression"/>.</summary>
+    public string? When { get; init; }
+
+    /// <summary>The JSON form; or give <see cref="When"/>.</summary>
+    public JsonElement? Expression { get; init; }
+
+    /// <summary>A stored rule instead of a condition, with <see cref="Version"/>.</summary>
+    public string? Code { get; init; }
+
+    /// <summary>The version of the stored rule.</summary>
+    public int? Version { get; init; }
+
+    /// <summary>A payment that was decided.</summary>
+    public string? PaymentId { get; init; }
+
+    /// <summary>Or numbers by name.</summary>
+    public IReadOnlyDictionary<string, double?>? Features { get; init; }
+
+    /// <summary>And texts by name.</summary>
+    public IReadOnlyDictionary<string, string>? Texts { get; init; }
+
+    /// <summary>The facts that are given in the request itself.</summary>
+    public PaymentFacts GivenFacts => new()
+    {
+        Vector = Features ?? new Dictionary<string, double?>(),
+        Texts = Texts ?? new Dictionary<string, string>(),
+    };
 }

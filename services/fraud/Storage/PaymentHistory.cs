@@ -144,3 +144,37 @@ internal sealed class PaymentHistory(
             }).Score;
     }
 }
+
+/// <summary>One payment; a line of the NDJSON answer.</summary>
+internal sealed record PastPaymentLine
+{
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>The vector that was decided on; null is missing.</summary>
+    public required double?[] Values { get; init; }
+
+    /// <summary>What the rules of its time make of it without a model, 0 to 1.</summary>
+    public required double Score { get; init; }
+
+    /// <summary>Number of its card within this answer; without card, of its customer or visitor.</summary>
+    public required int Card { get; init; }
+
+    /// <summary>Nothing was paid: the bank declined, or the shop kept to a decision to block.</summary>
+    public required bool Refused { get; init; }
+
+    /// <summary>What a dispute or a person said of it, oldest first.</summary>
+    public required IReadOnlyList<PastLabel> Labels { get; init; }
+}
+
+/// <summary>The first line of the payments: what their values are.</summary>
+internal sealed record PaymentHistoryHead
+{
+    /// <summary>Names of the features in the order of the values.</summary>
+    public required IReadOnlyList<string> Names { get; init; }
+
+    /// <summary>Those of them that no label enters: for models of anomalies.</summary>
+    public required IReadOnlyList<string> Unlabelled { get; init; }
+
+    /// <summary>Days after which a payment without a label counts as genuine.</summary>
+    public required double LabelMaturityDays { get; init; }
+}

@@ -31,3 +31,14 @@ internal sealed record MinedRule
     /// <summary>Chance to find a rule like this among all that were tried; null in runs of older versions.</summary>
     public double? PValue { get; init; }
 }
+
+/// <summary>What rules tell of a product.</summary>
+internal sealed record RuleProduct
+{
+    public required string ProductId { get; init; }
+
+    public required string Name { get; init; }
+
+    /// <summary>A path such as "Home / Lights", or empty if the product has no category.</summary>
+    public required string Category { get; init; }
+}

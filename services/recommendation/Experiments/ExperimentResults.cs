@@ -146,3 +146,86 @@ internal sealed record BrokenRail
     /// <summary>The deterioration that was allowed, in the metric's unit.</summary>
     public required double Tolerance { get; init; }
 }
+
+/// <summary>One arm's numbers.</summary>
+internal sealed record ArmResult
+{
+    public required string Arm { get; init; }
+
+    /// <summary>The number of visitors assigned to the arm.</summary>
+    public required long Visitors { get; init; }
+
+    /// <summary>Visitors whose window is over; means and differences are theirs.</summary>
+    public required long MeasuredVisitors { get; init; }
+
+    /// <summary>The number of recommendation responses served.</summary>
+    public required long Answers { get; init; }
+
+    /// <summary>Mean of each metric with its interval.</summary>
+    public required IReadOnlyDictionary<string, MetricInterval> Means { get; init; }
+
+    /// <summary>Difference to the control; of the control itself zero.</summary>
+    public required IReadOnlyDictionary<string, MetricDifference> Differences { get; init; }
+
+    public static ArmResult Of(ExperimentPlan plan, ArmCounts arm, ArmCounts control, double alpha) => new()
+    {
+        Arm = plan.Arms[arm.Arm].Name,
+        Visitors = arm.Visitors,
+        MeasuredVisitors = arm.Measured,
+        Answers = arm.Answers,
+        Means = VisitorMetrics.Names.ToDictionary(
+            metric => metric,
+            metric => MetricInterval.Of(
+                SequentialTest.OfMean(arm.Sample(metric), alpha, Math.Max(1, plan.PlannedVisitors / 2.0)))),
+        Differences = VisitorMetrics.Names.ToDictionary(
+            metric => metric,
+            metric => arm.Arm == control.Arm
+                ? new MetricDifference { Difference = 0, Low = 0, High = 0, PValue = 1 }
+                : MetricDifference.Of(SequentialTest.OfDifference(
+                    control.Sample(metric), arm.Sample(metric), alpha, plan.PlannedVisitors))),
+    };
+}
+
+/// <summary>What was counted of an arm.</summary>
+internal sealed record ArmCounts
+{
+    public required int Arm { get; init; }
+
+    /// <summary>Visitors who were given an answer.</summary>
+    public required long Visitors { get; init; }
+
+    /// <summary>Those whose window is over: the ones that are compared, since their outcomes change no more.</summary>
+    public required long Measured { get; init; }
+
+    public required long Clicked { get; init; }
+
+    public required long Carted { get; init; }
+
+    public required long Bought { get; init; }
+
+    /// <summary>Minor units of the base currency.</summary>
+    public required double Revenue { get; init; }
+
+    public required double RevenueSquared { get; init; }
+
+    public required long Answers { get; init; }
+
+    public required long Empty { get; init; }
+
+    public required long Slow { get; init; }
+
+    public required long Degraded { get; init; }
+
+    /// <summary>Sample of a metric of visitors or of a share of answers.</summary>
+    public ArmSample Sample(string metric) => metric switch
+    {
+        "click" => ArmSample.Of(Measured, Clicked, Clicked),
+        "cart" => ArmSample.Of(Measured, Carted, Carted),
+        "buy" => ArmSample.Of(Measured, Bought, Bought),
+        "revenue" => ArmSample.Of(Measured, Revenue, RevenueSquared),
+        "emptyShare" => ArmSample.Of(Answers, Empty, Empty),
+        "slowShare" => ArmSample.Of(Answers, Slow, Slow),
+        "degradedShare" => ArmSample.Of(Answers, Degraded, Degraded),
+        _ => throw new ArgumentOutOfRangeException(nameof(metric), metric, "No such metric."),
+    };
+}

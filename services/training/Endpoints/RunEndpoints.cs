@@ -1,6 +1,8 @@
+using System.ComponentModel.DataAnnotations;
 using System.Diagnostics;
 using System.Globalization;
 using System.Security.Claims;
+using System.Text.Json;
 using Ecom.ServiceDefaults.Http;
 using Ecom.ServiceDefaults.Keys;
 using Ecom.ServiceDefaults.OpenApi;
@@ -137,4 +139,22 @@ internal static class RunEndpoints
         title: "No such run",
         detail: $"There is no run {id}. GET /v1/runs lists them.",
         statusCode: StatusCodes.Status404NotFound);
+}
+
+/// <summary>What to train.</summary>
+/// <example>{"trainer": "als", "options": {"factors": 128}, "reason": "Try more factors."}</example>
+internal sealed record StartRunRequest
+{
+    /// <summary>Name of the trainer.</summary>
+    [Required]
+    public string? Trainer { get; init; }
+
+    /// <summary>Options that differ from the trainer's defaults.</summary>
+    public JsonElement? Options { get; init; }
+
+    /// <summary>Why; default "manual".</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Id to give the run, so that a repeated request starts nothing twice.</summary>
+    public Guid? RunId { get; init; }
 }
