@@ -16,7 +16,7 @@ using OpenTelemetry.Instrumentation.AspNetCore;
 
 namespace Ecom.Console;
 
-/// <summary>What the console is made of.</summary>
+/// <summary>Registers the console's dependencies and endpoints.</summary>
 internal static class Composition
 {
     private const string KeyOrSession = "KeyOrSession";
@@ -41,7 +41,8 @@ internal static class Composition
         builder.AddSessions();
         builder.Services.AddRazorComponents().AddInteractiveServerComponents();
 
-        // From a build's output the assets still lie in the project and the packages; published, they are in wwwroot.
+        // When run from build output, the assets are still in the project and packages. After publishing they are in
+        // wwwroot.
         builder.WebHost.UseStaticWebAssets();
         return builder;
     }
@@ -97,16 +98,16 @@ internal static class Composition
         var protection = builder.Services.AddDataProtection().SetApplicationName("ecom-console");
         if (builder.Configuration["Storage:Path"] is { Length: > 0 } path)
         {
-            // Sessions outlive a restart, and replicas that share the directory share them.
+            // Sessions survive a restart, and are shared by replicas that share the directory.
             protection.PersistKeysToFileSystem(new DirectoryInfo(Path.Combine(path, "session-keys")));
         }
     }
 
-    // The API takes keys only, so a browser's cookie can never be used against it; pages take sessions only.
+    // The API accepts only keys, so a browser's cookie can never be used against it. Pages accept only sessions.
     private static string SchemeOf(HttpContext context) =>
         context.Request.Path.StartsWithSegments("/v1") ? ApiKeys.Scheme : Session.Scheme;
 
-    // Exports would make telemetry of telemetry without end; page views would bury the shop's traces.
+    // Tracing exports would create an endless loop of telemetry, and page views would bury the shop's traces.
     private static void TraceTheApiOnly(AspNetCoreTraceInstrumentationOptions web)
     {
         web.Filter = context =>

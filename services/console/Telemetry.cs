@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Ecom.Console;
 
-/// <summary>What the console counts about its own intake.</summary>
+/// <summary>The metrics of the console's telemetry intake.</summary>
 internal static class Telemetry
 {
     private static readonly Meter _meter = new("Ecom.Console");

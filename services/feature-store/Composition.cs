@@ -14,7 +14,7 @@ using StackExchange.Redis;
 
 namespace Ecom.FeatureStore;
 
-/// <summary>What the feature store is made of.</summary>
+/// <summary>Composes the feature store service.</summary>
 internal static class Composition
 {
     public static WebApplicationBuilder AddFeatureStore(this WebApplicationBuilder builder)
@@ -42,7 +42,7 @@ internal static class Composition
         builder.Services.AddSingleton<LogFills>();
         builder.AddServiceClient<MessageLog>("Ingestion");
 
-        // Before messaging: the first message must find the generations known.
+        // Registered before messaging, so that the generations are loaded before the first message.
         builder.Services.AddSingleton(services => ShopFeatures.With(
             services.GetRequiredService<Shop>().Description.Events));
         builder.AddOnlineState(services => services.GetRequiredService<FeatureSet>().Version);
@@ -75,7 +75,7 @@ internal static class Composition
             "feature-store",
             () =>
             {
-                // Every live read and write asks this; a rebuild names its generation itself.
+                // Every live read and write calls this. A rebuild addresses its generation directly.
                 pace.NoteLiveWork();
                 return generations.Written;
             },

@@ -4,24 +4,25 @@ using Ecom.ServiceDefaults;
 
 namespace Ecom.FeatureStore;
 
-/// <summary>Section <c>FeatureStore</c> of the configuration; checked when the service starts.</summary>
+/// <summary>The <c>FeatureStore</c> configuration section, validated at startup.</summary>
 internal sealed class FeatureStoreOptions
 {
     public const string Section = "FeatureStore";
     private const int MarginDays = 31;
 
-    /// <summary>Rows that one training set may ask for. Default 1,000,000.</summary>
+    /// <summary>The maximum number of rows in a training set request. The default is 1,000,000.</summary>
     [Range(1, 10_000_000)]
     [FormerName("TrainingRows")]
     public int MaxTrainingRows { get; init; } = 1_000_000;
 
     /// <summary>
-    /// Days of event time that history is kept, in whole months; 0: for ever. Default 800: two years of an imported
-    /// shop and some. Less than the longest window and a month would change features.
+    /// The days of event time for which history is retained, in whole months, or 0 for no limit. The default is 800, a
+    /// little over two years of imported history. Less than the longest window plus a month would change feature
+    /// values.
     /// </summary>
     [Range(0, 36_500)]
     public int KeepEventDays { get; init; } = 800;
 
-    /// <summary>Whether every window of a feature lies within the history that is kept.</summary>
+    /// <summary>Whether the retained history covers every feature window.</summary>
     public bool KeepsEveryWindow => KeepEventDays == 0 || KeepEventDays >= Tiles.LongestWindow.TotalDays + MarginDays;
 }

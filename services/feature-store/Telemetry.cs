@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 
 namespace Ecom.FeatureStore;
 
-/// <summary>Spans and metrics of this service; docs/reference/telemetry.md lists them.</summary>
+/// <summary>Defines the feature store's spans and metrics.</summary>
 internal static class Telemetry
 {
     public static readonly ActivitySource Source = new("Ecom.FeatureStore");

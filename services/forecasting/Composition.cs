@@ -10,7 +10,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.Forecasting;
 
-/// <summary>What the service is made of.</summary>
+/// <summary>Registers the service's components and endpoints.</summary>
 internal static class Composition
 {
     public static void AddForecasting(this WebApplicationBuilder builder)

@@ -4,7 +4,7 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting;
 
-/// <summary>The part of the service that says what to order: stock, suppliers, proposals.</summary>
+/// <summary>Registers the replenishment features: stock, suppliers and reorder proposals.</summary>
 internal static class Replenishment
 {
     public static void AddReplenishment(this IServiceCollection services)

@@ -21,7 +21,7 @@ using StackExchange.Redis;
 
 namespace Ecom.Fraud;
 
-/// <summary>What the service is made of.</summary>
+/// <summary>Registers the fraud service's dependencies and endpoints.</summary>
 internal static class Composition
 {
     public static void AddFraud(this WebApplicationBuilder builder)
@@ -32,7 +32,7 @@ internal static class Composition
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.AddServiceClient<LogLength>("Ingestion");
         builder.Services.AddOptions<FraudOptions>()
-            // A setting that nobody reads is a rule that somebody believes in.
+            // Reject unknown settings: a misspelt one would look like a rule that is in effect.
             .BindSettings(FraudOptions.Section, binder => binder.ErrorOnUnknownConfiguration = true)
             .ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<IValidateOptions<FraudOptions>, FraudOptionsCheck>();
@@ -42,7 +42,7 @@ internal static class Composition
             json.SerializerOptions.Converters.Add(new PlainText());
         });
 
-        // Before messaging: the first message must find the generations, the rules and the models known.
+        // Registered before messaging, so that generations, rules and models are loaded before the first message.
         builder.Services.AddSingleton(services => FraudFeatures.With(
             services.GetRequiredService<Shop>().Description.Events));
         builder.AddOnlineState(services => services.GetRequiredService<FeatureSet>().Version);
@@ -176,7 +176,7 @@ internal static class Composition
             "fraud",
             () =>
             {
-                // Every live read and write asks this; a rebuild names its generation itself.
+                // Called for every live read and write. A rebuild specifies its generation explicitly.
                 pace.NoteLiveWork();
                 return generations.Written;
             },

@@ -9,72 +9,76 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Fraud;
 
-/// <summary>Section <c>Fraud</c> of the configuration; checked when the service starts.</summary>
+/// <summary>The <c>Fraud</c> settings, which are validated at startup.</summary>
 internal sealed class FraudOptions
 {
     public const string Section = "Fraud";
 
     /// <summary>
-    /// Rules by code, taken over when the service starts. What is configured changes or adds to the default ones:
-    /// <c>Fraud:Rules:device_ring:When</c> changes a condition, <c>Fraud:Rules:device_ring:Enabled</c> switches a rule
-    /// off. A rule that the team has activated or retired itself stays as it left it.
+    /// The rules by code, applied at startup. They override or extend the default rules:
+    /// <c>Fraud:Rules:device_ring:When</c> changes a condition, and <c>Fraud:Rules:device_ring:Enabled</c> turns a rule
+    /// off. A rule that the fraud team has activated or retired is not changed.
     /// </summary>
     public Dictionary<string, RuleOptions> Rules { get; init; } = DefaultRules.Make();
 
-    /// <summary>Score from which a person looks at a payment. Default 0.5.</summary>
+    /// <summary>The minimum score at which a payment is sent to review. The default is 0.5.</summary>
     public double ReviewAt { get; init; } = 0.5;
 
-    /// <summary>Weight from which a rule refuses a payment by itself, whatever its action. Default 0.9.</summary>
+    /// <summary>
+    /// The minimum weight at which a single rule blocks a payment, regardless of its action. The default is 0.9.
+    /// </summary>
     public double BlockAt { get; init; } = 0.9;
 
-    /// <summary>Payments that are older than this when they arrive raise no alert. Default 30 days.</summary>
+    /// <summary>Payments that are older than this on arrival raise no alert. The default is 30 days.</summary>
     [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
     public TimeSpan LateAfter { get; init; } = TimeSpan.FromDays(30);
 
-    /// <summary>An imported history is taken in when nothing of it has come for this long. Default 1.5 s.</summary>
+    /// <summary>
+    /// An imported history is processed once no message of it has arrived for this long. The default is 1.5 seconds.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>How long an imported message waits for earlier ones while more keep coming. Default 5 s.</summary>
+    /// <summary>
+    /// How long an imported message waits for earlier ones while more keep arriving. The default is 5 seconds.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
     public TimeSpan ImportWait { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>
-    /// After how long without a dispute a payment is taken for genuine. Default 30 days.
-    /// </summary>
+    /// <summary>The time after which an undisputed payment is labelled as genuine. The default is 30 days.</summary>
     [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
     public TimeSpan LabelMaturity { get; init; } = TimeSpan.FromDays(30);
 
     /// <summary>
-    /// File with a line <c>code,latitude,longitude</c> for each country, like <c>GB,54.0,-2.5</c>: for travel that is
-    /// too fast. Default none: nothing is said of travel.
+    /// A file with one <c>code,latitude,longitude</c> line per country, such as <c>GB,54.0,-2.5</c>, used to detect
+    /// impossible travel. By default there is no file and travel is not checked.
     /// </summary>
     public string? Countries { get; init; }
 
-    /// <summary>What is one alert, and how urgent it is.</summary>
+    /// <summary>The settings for grouping alerts and for their severity.</summary>
     [ValidateObjectMembers]
     public AlertOptions Alerts { get; init; } = new();
 
-    /// <summary>What ties customers together.</summary>
+    /// <summary>The settings for linking customers into rings.</summary>
     [ValidateObjectMembers]
     public RingOptions Rings { get; init; } = new();
 
-    /// <summary>How soon cases must be closed.</summary>
+    /// <summary>The deadlines for closing cases.</summary>
     [ValidateObjectMembers]
     public CaseOptions Cases { get; init; } = new();
 
-    /// <summary>What mistakes of the model cost.</summary>
+    /// <summary>The costs of wrong model decisions.</summary>
     [ValidateObjectMembers]
     public CostOptions Costs { get; init; } = new();
 
-    /// <summary>When the model is not trusted.</summary>
+    /// <summary>The settings for monitoring and suspending the model.</summary>
     [ValidateObjectMembers]
     public ModelOptions Model { get; init; } = new();
 
-    /// <summary>Where webhooks may lead.</summary>
+    /// <summary>The allowed webhook destinations.</summary>
     public WebhookOptions Webhooks { get; init; } = new();
 
-    /// <summary>The shop's base currency, ISO 4217. Default: that of <c>Shop:BaseCurrency</c>.</summary>
+    /// <summary>The ISO 4217 code of the shop's base currency. The default is <c>Shop:BaseCurrency</c>.</summary>
     [RegularExpression("^[A-Z]{3}$")]
     public string? BaseCurrency { get; init; }
 }

@@ -4,7 +4,7 @@ using Ecom.Fraud.Rings;
 
 namespace Ecom.Fraud;
 
-/// <summary>Spans and metrics of this service; docs/reference/telemetry.md lists them.</summary>
+/// <summary>The spans and metrics of the fraud service, which are listed in docs/reference/telemetry.md.</summary>
 internal static class Telemetry
 {
     public static readonly ActivitySource Source = new("Ecom.Fraud");
@@ -60,7 +60,7 @@ internal static class Telemetry
     public static readonly Counter<long> Refused = _meter.CreateCounter<long>(
         "ecom.fraud.events.refused", "{event}", "Events left out because their customer was erased.");
 
-    /// <summary>Counts what a payment did to the rings.</summary>
+    /// <summary>Records the metrics for a payment's changes to the rings.</summary>
     public static void Count(RingPlan ring)
     {
         if (ring.Change is { } change)

@@ -16,7 +16,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Ingestion;
 
-/// <summary>Puts the service together; tests host it through the same two methods.</summary>
+/// <summary>Composes the service. Tests host it through the same two methods.</summary>
 internal static class Composition
 {
     private const int ConnectionBytes = 64 * 1024;
@@ -84,7 +84,7 @@ internal static class Composition
             OptionsOf(provider).Rates is { Count: > 0 } own ? own : described.Rates;
     }
 
-    // How bytes become messages.
+    // Registers the readers that turn event JSON into messages.
     private static void AddReaders(this IServiceCollection services)
     {
         services.AddSingleton(MoneyOfShop);
@@ -105,7 +105,7 @@ internal static class Composition
             OptionsOf(provider).MaxDepth));
     }
 
-    // How requests become bytes in memory, and verdicts answers.
+    // Registers the HTTP intake, which reads request bodies and turns results into responses.
     private static void AddDoor(this WebApplicationBuilder builder)
     {
         var services = builder.Services;
@@ -118,7 +118,7 @@ internal static class Composition
             problems.CustomizeProblemDetails += EventDoor.Explain);
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
-            // A connection whose request is not let in, or not read on, holds no more than this.
+            // This limits the memory of a connection whose request is not admitted or not being read.
             kestrel.Limits.MaxRequestBufferSize = ConnectionBytes;
             kestrel.Limits.MaxConcurrentConnections = OptionsOf(kestrel.ApplicationServices).MaxConnections;
         });

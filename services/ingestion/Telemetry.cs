@@ -3,7 +3,7 @@ using Ecom.Ingestion.Storage;
 
 namespace Ecom.Ingestion;
 
-/// <summary>The service's own metrics; docs/reference/telemetry.md lists them.</summary>
+/// <summary>Records the ingestion service's metrics.</summary>
 internal static class IngestionTelemetry
 {
     private static readonly Meter _meter = new("Ecom.Ingestion");

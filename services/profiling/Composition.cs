@@ -17,10 +17,10 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling;
 
-/// <summary>What the service is made of.</summary>
+/// <summary>Registers the profiling service's dependencies and endpoints.</summary>
 internal static class Composition
 {
-    /// <summary>The model whose promotions this service follows.</summary>
+    /// <summary>The name of the segmentation model in the training service.</summary>
     public const string SegmentsModel = "segments";
 
     public static void AddProfiling(this WebApplicationBuilder builder)

@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 
 namespace Ecom.Profiling;
 
-/// <summary>Spans and instruments of this service.</summary>
+/// <summary>The spans and metrics of the profiling service.</summary>
 internal static class Telemetry
 {
     public static readonly ActivitySource Source = new("Ecom.Profiling");

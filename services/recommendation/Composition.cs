@@ -15,10 +15,10 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace Ecom.Recommendation;
 
-/// <summary>What the service is made of.</summary>
+/// <summary>Registers the service's components and endpoints.</summary>
 internal static class Composition
 {
-    /// <summary>The model whose promotions this service follows.</summary>
+    /// <summary>The name of the model whose promotions this service applies.</summary>
     public const string Model = "recommendation";
 
     /// <summary>The model that predicts ratings.</summary>
@@ -33,7 +33,7 @@ internal static class Composition
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.Services.AddHostedService<ModelSweep>();
 
-        // An answer never blocks a thread: it may run where its request was read, without a change of threads.
+        // Handlers never block, so they can run on the thread that read the request without a thread switch.
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.UnsafePreferInlineScheduling = true);
         builder.Services.AddOptions<RecommendationOptions>()
             .BindSettings(RecommendationOptions.Section).ValidateDataAnnotations().ValidateOnStart();
@@ -86,7 +86,7 @@ internal static class Composition
         builder.Services.AddSingleton<AlikeLists>();
     }
 
-    // They start in this order: rules look for their products in the catalogue, by popularity.
+    // The start order matters: rules select their products from the catalogue by popularity.
     private static void AddFollowers(WebApplicationBuilder builder)
     {
         builder.Services.AddHosted<Catalogue>();

@@ -13,7 +13,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.Training;
 
-/// <summary>What the service is made of.</summary>
+/// <summary>Registers the service's components and endpoints.</summary>
 internal static class Composition
 {
     public static WebApplicationBuilder AddTraining(this WebApplicationBuilder builder)

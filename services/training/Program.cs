@@ -1,7 +1,7 @@
 using Ecom.Training;
 using Ecom.Training.Runs;
 
-// The service starts itself again for each run, so that a run can be killed and its memory ends with it.
+// The service starts itself as a child process for each run, so that a run can be killed and its memory released.
 if (args is ["train", ..])
 {
     return await TrainingChild.RunAsync();

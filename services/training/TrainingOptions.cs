@@ -3,12 +3,12 @@ using Ecom.ServiceDefaults;
 
 namespace Ecom.Training;
 
-/// <summary>Section <c>Training</c> of the configuration; checked when the service starts.</summary>
+/// <summary>The <c>Training</c> configuration section, which is validated at startup.</summary>
 internal sealed class TrainingOptions
 {
     public const string Section = "Training";
 
-    /// <summary>Whether a version that passes its gate becomes champion at once. Default true.</summary>
+    /// <summary>Whether a version that passes its gate becomes champion automatically. Default true.</summary>
     public bool AutoPromote { get; init; } = true;
 
     /// <summary>
@@ -18,38 +18,40 @@ internal sealed class TrainingOptions
     public int Threads { get; init; } = Math.Max(1, Environment.ProcessorCount / 2);
 
     /// <summary>
-    /// A run that takes longer is killed and fails. Default 4 hours: a run of <c>vae</c> fits twice, up to half an hour
-    /// each on a million interactions, and its champion may be another.
+    /// The timeout after which a run is killed and fails. Default 4 hours, because a <c>vae</c> run fits twice, each
+    /// fit takes up to half an hour on a million interactions, and its champion may need another.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:01", "2.00:00:00")]
     [FormerName("RunLimit")]
     public TimeSpan RunTimeout { get; init; } = TimeSpan.FromHours(4);
 
     /// <summary>
-    /// Memory that a training process may take, in MiB; a run that is predicted to need more is refused. What the
-    /// machine or container has is a limit as well. Default 2,048.
+    /// The memory limit of a training process, in MiB. A run that is predicted to need more is rejected. The memory of
+    /// the machine or container is also a limit. Default 2,048.
     /// </summary>
     [Range(64, 1_048_576)]
     public int MemoryLimitMegabytes { get; init; } = 2_048;
 
-    /// <summary>The smaller of the limit and what the machine or container has, in MiB.</summary>
+    /// <summary>The smaller of the configured limit and the memory of the machine or container, in MiB.</summary>
     public int MemoryLimit => (int)Math.Min(MemoryLimitMegabytes, MachineMegabytes);
 
-    /// <summary>Runs of different models that a replica works on at the same time. Default 2.</summary>
+    /// <summary>The maximum number of concurrent runs per replica, each for a different model. Default 2.</summary>
     [Range(1, 16)]
     [FormerName("RunsAtOnce")]
     public int MaxConcurrentRuns { get; init; } = 2;
 
-    /// <summary>As many of them as half the memory of the machine or container holds, and at least one.</summary>
+    /// <summary>
+    /// The number of concurrent runs that fit in half the memory of the machine or container, and at least one.
+    /// </summary>
     public int RunsThatFit => (int)Math.Clamp(MachineMegabytes / 2 / MemoryLimitMegabytes, 1, MaxConcurrentRuns);
 
     /// <summary>
-    /// Folder of libtorch's files, for the deep models. Default null: <c>torch</c> next to the program, else where the
-    /// build laid them out.
+    /// The folder of the libtorch files for deep models. The default is null, which uses <c>torch</c> next to the
+    /// program or else the build's output location.
     /// </summary>
     public string? TorchPath { get; init; }
 
-    /// <summary>Time between looks for queued runs. Default 1 second.</summary>
+    /// <summary>The polling interval for queued runs. Default 1 second.</summary>
     [Range(typeof(TimeSpan), "00:00:00.050", "00:05:00")]
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(1);
 
@@ -57,21 +59,25 @@ internal sealed class TrainingOptions
     [Range(typeof(TimeSpan), "00:00:01", "00:10:00")]
     public TimeSpan LeaseDuration { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>How often a run is begun when its owners die, before it fails. Default 3.</summary>
+    /// <summary>The maximum number of times that a run is started if its owners crash. Default 3.</summary>
     [Range(1, 100)]
     public int Attempts { get; init; } = 3;
 
-    /// <summary>What a challenger's metric must be above the champion's. Default 0: any gain.</summary>
+    /// <summary>
+    /// The minimum amount by which a challenger's metric must exceed the champion's. The default of 0 accepts any gain.
+    /// </summary>
     [Range(0.0, 1.0)]
     public double MinimumGain { get; init; }
 
-    /// <summary>Drift or bad outcomes start no run of a model that had one within this time. Default 1 hour.</summary>
+    /// <summary>
+    /// The minimum time after a model's last run before drift or poor outcomes start another. Default 1 hour.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "30.00:00:00")]
     public TimeSpan RetrainPause { get; init; } = TimeSpan.FromHours(1);
 
     /// <summary>
-    /// Time after which a champion's recipe is trained again, since it last was with success, by model; zero is never.
-    /// Default 1 day for recommendation and fraud, 7 days for segments, purchases and ratings.
+    /// The time after its last successful training at which a champion is retrained, by model. Zero means never. The
+    /// default is 1 day for recommendation and fraud, and 7 days for segments, purchases and ratings.
     /// </summary>
     public IReadOnlyDictionary<string, TimeSpan> RetrainAfter { get; init; } = new Dictionary<string, TimeSpan>
     {
@@ -83,12 +89,11 @@ internal sealed class TrainingOptions
     };
 
     /// <summary>
-    /// Rows newer than the data of a model's newest version at which its champion's recipe is trained again, by model.
-    /// Default none.
+    /// The number of new rows since a champion was last trained that triggers retraining, by model. Default none.
     /// </summary>
     public IReadOnlyDictionary<string, int> RetrainAtNewRows { get; init; } = new Dictionary<string, int>();
 
-    /// <summary>Time between looks for what is to be trained again. Default 5 minutes.</summary>
+    /// <summary>The interval between checks for models to retrain. Default 5 minutes.</summary>
     [Range(typeof(TimeSpan), "00:00:00.050", "1.00:00:00")]
     [FormerName("RetrainCheck")]
     public TimeSpan RetrainCheckInterval { get; init; } = TimeSpan.FromMinutes(5);
@@ -99,15 +104,17 @@ internal sealed class TrainingOptions
     /// </summary>
     public IReadOnlyDictionary<string, double> QualityFloors { get; init; } = new Dictionary<string, double>();
 
-    /// <summary>Loss against its own past, as a share, from which a metric counts as degraded. Default 0.2.</summary>
+    /// <summary>The relative loss against its own history at which a metric counts as degraded. Default 0.2.</summary>
     [Range(0.0, 1.0)]
     public double QualityTolerance { get; init; } = 0.2;
 
-    /// <summary>Outcomes that a measurement must rest on to be judged. Default 100.</summary>
+    /// <summary>The minimum number of outcomes for a measurement to be evaluated. Default 100.</summary>
     [Range(1, int.MaxValue)]
     public int MinimumOutcomes { get; init; } = 100;
 
-    /// <summary>Metrics that are errors. Default brier, logLoss, ece, top2%error, mae, rmse, mape, wape.</summary>
+    /// <summary>
+    /// The error metrics, for which lower is better. Default brier, logLoss, ece, top2%error, mae, rmse, mape, wape.
+    /// </summary>
     public IReadOnlyList<string> LowerIsBetter { get; init; } =
         ["brier", "logLoss", "ece", "top2%error", "mae", "rmse", "mape", "wape"];
 
@@ -119,7 +126,7 @@ internal sealed class StorageOptions
 {
     public const string Section = "Storage";
 
-    /// <summary>Directory of artefacts and of work under way; replicas share it.</summary>
+    /// <summary>The directory for artefacts and work in progress, which replicas share.</summary>
     [Required]
     public required string Path { get; init; }
 }

@@ -4,11 +4,11 @@ using TorchSharp.Modules;
 
 namespace Ecom.Algorithms.Deep;
 
-/// <summary>Steps of a length that each weight's own gradients set.</summary>
+/// <summary>The Adam optimiser, which adapts each weight's step size to its gradients.</summary>
 /// <remarks>
-/// Source: Kingma and Ba, "Adam: a method for stochastic optimization", ICLR 2015. In plain code over the tensors'
-/// memory: TorchSharp's own makes temporary scalars that the garbage collector may free while libtorch reads them
-/// (sometimes a step failed), and needs ten passes where this needs one.
+/// Source: Kingma and Ba, "Adam: a method for stochastic optimization", ICLR 2015. It works directly on tensor memory,
+/// because TorchSharp's optimiser creates temporary scalars that the garbage collector can free while libtorch reads
+/// them, and needs ten passes instead of one.
 /// </remarks>
 internal sealed class Adam(IEnumerable<Parameter> parameters, double learningRate)
 {
@@ -19,7 +19,6 @@ internal sealed class Adam(IEnumerable<Parameter> parameters, double learningRat
     private readonly State[] _states = [.. parameters.Select(one => new State(one))];
     private int _steps;
 
-    /// <summary>Forgets all gradients.</summary>
     public void ZeroGradients()
     {
         foreach (var state in _states)
@@ -28,7 +27,7 @@ internal sealed class Adam(IEnumerable<Parameter> parameters, double learningRat
         }
     }
 
-    /// <summary>Moves all weights that have a gradient.</summary>
+    /// <summary>Updates all weights that have a gradient.</summary>
     public void Step()
     {
         _steps++;
@@ -49,7 +48,7 @@ internal sealed class Adam(IEnumerable<Parameter> parameters, double learningRat
 
     private sealed class State(Parameter parameter)
     {
-        // A part that stays in the first cache.
+        // A chunk of this size fits in the L1 cache.
         private const int Part = 1024;
 
         private readonly float[] _means = new float[parameter.numel()];

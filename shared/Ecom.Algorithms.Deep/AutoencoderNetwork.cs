@@ -5,10 +5,10 @@ using static TorchSharp.torch;
 
 namespace Ecom.Algorithms.Deep;
 
-/// <summary>The autoencoder under training.</summary>
+/// <summary>The trainable variational autoencoder network.</summary>
 internal sealed class AutoencoderNetwork : Network
 {
-    // RecVAE's third part of the prior: wide, so that nothing is far from all of it; its variance is e^10.
+    // The third component of RecVAE's prior is wide (variance e^10), so that no point has negligible density.
     private const double WideShare = 0.1;
     private const double WideLogVariance = 10;
 
@@ -119,7 +119,7 @@ internal sealed class AutoencoderNetwork : Network
         return (divergence * (rows.sum(1) * _gamma) - likelihood).mean();
     }
 
-    // The encoder rests: it would learn to help this decoder instead of the next one.
+    // The encoder is frozen, or it would adapt to this decoder instead of the next one.
     private Tensor DecoderLoss(Tensor rows)
     {
         Tensor latent;

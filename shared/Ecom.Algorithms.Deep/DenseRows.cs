@@ -3,7 +3,7 @@ using static TorchSharp.torch;
 
 namespace Ecom.Algorithms.Deep;
 
-/// <summary>Between sparse histories, dense tensors and plain arrays.</summary>
+/// <summary>Converts between sparse histories, dense tensors and arrays.</summary>
 internal static class DenseRows
 {
     // A field, since a temporary scalar may be freed while libtorch reads it.
@@ -11,8 +11,8 @@ internal static class DenseRows
 
     /// <summary>Rows of a matrix as a tensor, users × items.</summary>
     /// <param name="interactions">The matrix.</param>
-    /// <param name="users">Which rows.</param>
-    /// <param name="binary">1 instead of each weight.</param>
+    /// <param name="users">The rows to convert.</param>
+    /// <param name="binary">Whether to write 1 instead of each weight.</param>
     public static Tensor Of(Interactions interactions, ReadOnlySpan<int> users, bool binary = false)
     {
         var values = new float[users.Length * interactions.ItemCount];
@@ -29,18 +29,18 @@ internal static class DenseRows
         return tensor(values, users.Length, interactions.ItemCount);
     }
 
-    /// <summary>Each row divided by its length; rows of zeros stay.</summary>
+    /// <summary>Scales each row to unit length. Zero rows are unchanged.</summary>
     public static Tensor Normalised(Tensor rows) =>
         rows / (rows * rows).sum(1, keepdim: true).sqrt().clamp_min(_tiny);
 
-    /// <summary>The values, row by row.</summary>
+    /// <summary>Returns the values in row-major order.</summary>
     public static float[] ToArray(Tensor tensor)
     {
         using var scope = NewDisposeScope();
         return tensor.detach().contiguous().data<float>().ToArray();
     }
 
-    /// <summary>An affine layer in plain arrays.</summary>
+    /// <summary>Copies an affine layer into arrays.</summary>
     public static DenseLayer ToLayer(TorchSharp.Modules.Linear layer) =>
         new(ToArray(layer.weight!), ToArray(layer.bias!));
 }

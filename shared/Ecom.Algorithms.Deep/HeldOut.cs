@@ -3,13 +3,13 @@ using static TorchSharp.torch;
 
 namespace Ecom.Algorithms.Deep;
 
-/// <summary>Part of each history, hidden while a network learns, that says when to stop.</summary>
+/// <summary>A validation split for early stopping, which holds out part of each history.</summary>
 internal sealed class HeldOut
 {
-    /// <summary>Places that count.</summary>
+    /// <summary>The rank cutoff of NDCG.</summary>
     public const int Places = 20;
 
-    /// <summary>Shorter histories hide nothing.</summary>
+    /// <summary>No items are held out from shorter histories.</summary>
     private const int ShortestHistory = 5;
 
     // A field, since a temporary scalar may be freed while libtorch reads it.
@@ -22,18 +22,18 @@ internal sealed class HeldOut
         Users = [.. Enumerable.Range(0, wanted.Length).Where(user => wanted[user].Length > 0)];
     }
 
-    /// <summary>What is left to learn from; users and items as before.</summary>
+    /// <summary>The remaining training data, with unchanged user and item indices.</summary>
     public Interactions Known { get; }
 
-    /// <summary>Hidden items of each user.</summary>
+    /// <summary>The held-out items of each user.</summary>
     public int[][] Wanted { get; }
 
-    /// <summary>Users with hidden items, ascending.</summary>
+    /// <summary>The users with held-out items, in ascending order.</summary>
     public int[] Users { get; }
 
     /// <param name="interactions">Users × items.</param>
-    /// <param name="share">Share of each history that is hidden, at least one item, in (0, 1).</param>
-    /// <param name="seed">Chooses the items.</param>
+    /// <param name="share">The fraction of each history to hold out, in (0, 1). At least one item is held out.</param>
+    /// <param name="seed">The seed for selecting the items.</param>
     public static HeldOut Of(Interactions interactions, double share, int seed)
     {
         var random = new Random(seed);
@@ -60,9 +60,9 @@ internal sealed class HeldOut
         return new HeldOut(known, wanted);
     }
 
-    /// <summary>Mean NDCG@20 of the hidden items, the known ones left out.</summary>
+    /// <summary>Returns the mean NDCG@20 of the held-out items, excluding training items from the ranking.</summary>
     /// <param name="network">Scores the histories of <see cref="Known"/>.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="cancellation">Cancels the evaluation.</param>
     public double Ndcg(Network network, CancellationToken cancellation)
     {
         const int Batch = 256;

@@ -3,17 +3,16 @@ using static TorchSharp.torch;
 
 namespace Ecom.Algorithms.Deep;
 
-/// <summary>A network under training on one matrix.</summary>
+/// <summary>A network that is trained on one interaction matrix.</summary>
 internal abstract class Network : IDisposable
 {
-    /// <summary>Shows it all histories once, or as often as its method wants in an epoch.</summary>
+    /// <summary>Trains for one epoch, which is one or more passes over all histories.</summary>
     public abstract void RunEpoch(CancellationToken cancellation);
 
-    /// <summary>Scores of all items, users × items, as the exported model will give them up to a constant a
-    /// user.</summary>
+    /// <summary>Returns the users × items scores, which match the exported model's up to a constant per user.</summary>
     public abstract Tensor Scores(ReadOnlySpan<int> users);
 
-    /// <summary>The same in a plain array.</summary>
+    /// <summary>Returns the scores as an array.</summary>
     public float[] ScoresOf(ReadOnlySpan<int> users)
     {
         using var scope = NewDisposeScope();
@@ -21,13 +20,13 @@ internal abstract class Network : IDisposable
         return DenseRows.ToArray(Scores(users));
     }
 
-    /// <summary>The trained weights in plain code.</summary>
+    /// <summary>Exports the trained weights as a recommender that does not need libtorch.</summary>
     public abstract IRecommender Export(IReadOnlyList<string> itemIds);
 
     /// <inheritdoc/>
     public abstract void Dispose();
 
-    /// <summary>Users with a history, shuffled, in parts.</summary>
+    /// <summary>Returns shuffled batches of the users that have a history.</summary>
     protected static IEnumerable<int[]> Batches(Interactions interactions, int size, Random random)
     {
         var users = Enumerable.Range(0, interactions.UserCount)
@@ -38,24 +37,25 @@ internal abstract class Network : IDisposable
 }
 
 /// <summary>How long a network is trained.</summary>
-/// <param name="Epochs">Most epochs, at least 1.</param>
-/// <param name="Patience">Epochs without a better validation after which it ends, at least 1.</param>
-/// <param name="ValidationShare">Share of each history that is hidden; 0 trains for all epochs.</param>
-/// <param name="Seed">Of everything random.</param>
+/// <param name="Epochs">The maximum number of epochs, at least 1.</param>
+/// <param name="Patience">
+/// The number of epochs without validation improvement before training stops, at least 1.
+/// </param>
+/// <param name="ValidationShare">The fraction of each history to hold out; 0 trains for all epochs.</param>
+/// <param name="Seed">The random seed.</param>
 internal sealed record Schedule(int Epochs, int Patience, double ValidationShare, int Seed)
 {
-    // libtorch's random numbers belong to the process: two fits at once would disturb each other.
+    // libtorch's random generator is process-wide, so concurrent fits would interfere.
     private static readonly Lock _gate = new();
 
     /// <summary>
-    /// Trains on a part of each history until the rest is no longer ranked better, then again on everything for as many
-    /// epochs.
+    /// Finds the best number of epochs by early stopping, then retrains on all data for that many epochs.
     /// </summary>
-    /// <param name="create">A fresh network for a matrix.</param>
+    /// <param name="create">Creates an untrained network for a matrix.</param>
     /// <param name="interactions">Users × items.</param>
     /// <param name="itemIds">Id of each item.</param>
-    /// <param name="progress">Called with share done and stage.</param>
-    /// <param name="cancellation">Stops it between two steps.</param>
+    /// <param name="progress">Called with the completed fraction and the stage.</param>
+    /// <param name="cancellation">Cancels training between steps.</param>
     public IRecommender Fit(
         Func<Interactions, Network> create,
         Interactions interactions,

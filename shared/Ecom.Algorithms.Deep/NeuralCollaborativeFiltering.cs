@@ -5,37 +5,39 @@ namespace Ecom.Algorithms.Deep;
 /// <summary>Settings of <see cref="NeuralCollaborativeFiltering"/>.</summary>
 public sealed record NeuralCollaborativeFilteringOptions
 {
-    /// <summary>Length of each half of a vector; the layers have 2 · and 1 · so many units. At least 1. Default
-    /// 32.</summary>
+    /// <summary>
+    /// The length of each half of an embedding, at least 1. The two layers have twice and once as many units. Default
+    /// 32.
+    /// </summary>
     public int Factors { get; init; } = 32;
 
-    /// <summary>Items drawn at random for each one of a history, at least 1. Default 4.</summary>
+    /// <summary>The number of negative samples per history item, at least 1. Default 4.</summary>
     public int Negatives { get; init; } = 4;
 
-    /// <summary>Step length of Adam. Default 0.002.</summary>
+    /// <summary>Adam's learning rate. Default 0.002.</summary>
     public double LearningRate { get; init; } = 0.002;
 
-    /// <summary>Histories a step, at least 1. Default 64.</summary>
+    /// <summary>The number of histories per step, at least 1. Default 64.</summary>
     public int BatchSize { get; init; } = 64;
 
-    /// <summary>Most epochs, at least 1. Default 30.</summary>
+    /// <summary>The maximum number of epochs, at least 1. Default 30.</summary>
     public int Epochs { get; init; } = 30;
 
     /// <summary>Epochs without a better validation NDCG after which training stops, at least 1. Default 4.</summary>
     public int Patience { get; init; } = 4;
 
     /// <summary>
-    /// Share of each history that is hidden to find when to stop, in [0, 1); 0 trains for all epochs. Default 0.2.
+    /// The fraction of each history held out for early stopping, in [0, 1); 0 trains for all epochs. Default 0.2.
     /// </summary>
     public double ValidationShare { get; init; } = 0.2;
 
-    /// <summary>Seed of everything random. Default 1.</summary>
+    /// <summary>The random seed. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
-    /// <summary>Threads of libtorch, at least 1. Default 1, with which the same seed gives the same model.</summary>
+    /// <summary>The number of libtorch threads, at least 1. Default 1, which makes training reproducible.</summary>
     public int Threads { get; init; } = 1;
 
-    /// <summary>Where libtorch lies, see <see cref="TorchRuntime.Load"/>. Default null.</summary>
+    /// <summary>The directory of libtorch; see <see cref="TorchRuntime.Load"/>. Default null.</summary>
     public string? TorchDirectory { get; init; }
 
     internal void Check()
@@ -54,19 +56,22 @@ public sealed record NeuralCollaborativeFilteringOptions
 
 /// <summary>Trains neural collaborative filtering.</summary>
 /// <remarks>
-/// <para>Source: He et al., WWW 2017 (NeuMF, log loss on sampled negatives); the user's vector is made of the
-/// history's items, without the one that is asked for (Xue et al., TOIS 2019), so that nobody need be known by
-/// name.</para>
-/// <para>Cost of an epoch: O(entries · (1 + negatives) · factors²), see <see cref="Predict"/>. Deterministic for a seed
-/// on one thread.</para>
+/// <para>
+/// Source: He et al., WWW 2017 (NeuMF, log loss on sampled negatives). The user vector is built from the history's
+/// items, excluding the target item (Xue et al., TOIS 2019), so no user ids are needed.
+/// </para>
+/// <para>
+/// Cost of an epoch: O(entries · (1 + negatives) · factors²), see <see cref="Predict"/>. Deterministic for a seed on
+/// one thread.
+/// </para>
 /// </remarks>
 public static class NeuralCollaborativeFiltering
 {
-    /// <summary>Trains on a part, stops early, trains on everything.</summary>
+    /// <summary>Finds the number of epochs by early stopping, then retrains on all data.</summary>
     /// <param name="interactions">Users × items; weights count in the user's vector.</param>
     /// <param name="itemIds">Id of each item.</param>
     /// <param name="options">Settings.</param>
-    /// <param name="progress">Called with share done and stage.</param>
+    /// <param name="progress">Called with the completed fraction and the stage.</param>
     /// <param name="cancellation">Stops the fit between two steps.</param>
     /// <exception cref="TorchUnavailableException">libtorch cannot be loaded.</exception>
     public static NeuralFactors Fit(
@@ -86,7 +91,7 @@ public static class NeuralCollaborativeFiltering
             data => new NeuralFactorsNetwork(data, options), interactions, itemIds, progress, cancellation);
     }
 
-    /// <summary>What a fit will take at most, when no epoch is saved by stopping early.</summary>
+    /// <summary>Estimates the maximum cost of a fit, assuming no early stopping.</summary>
     /// <param name="users">Number of histories.</param>
     /// <param name="items">Number of items.</param>
     /// <param name="entries">Entries of all histories.</param>

@@ -4,7 +4,7 @@ using static TorchSharp.torch;
 
 namespace Ecom.Algorithms.Deep;
 
-/// <summary>Neural collaborative filtering under training.</summary>
+/// <summary>The trainable neural collaborative filtering network.</summary>
 internal sealed class NeuralFactorsNetwork : Network
 {
     private const float StartDeviation = 0.05f;
@@ -85,7 +85,7 @@ internal sealed class NeuralFactorsNetwork : Network
         _output.Dispose();
     }
 
-    // From our own random numbers: libtorch's normal_ makes temporary scalars.
+    // Uses our own random generator, because libtorch's normal_ creates temporary scalars.
     private Tensor Start(int count)
     {
         var values = new float[count * 2 * _options.Factors];
@@ -102,7 +102,7 @@ internal sealed class NeuralFactorsNetwork : Network
         var pairs = new TrainingPairs(_data, users, _options.Negatives, _random);
         var histories = DenseRows.Of(_data, users).mm(_history);
         var items = tensor(pairs.Items);
-        // The item in question is not part of the history.
+        // The target item is excluded from the history.
         var own = _history.index_select(0, items) * tensor(pairs.OwnWeights).unsqueeze(1);
         var vectors = histories.index_select(0, tensor(pairs.Rows)) - own;
         var logOdds = LogOdds(vectors * tensor(pairs.Scales).unsqueeze(1), _items.index_select(0, items));
@@ -119,7 +119,7 @@ internal sealed class NeuralFactorsNetwork : Network
     }
 }
 
-/// <summary>Users of a batch, items that they took up, and items drawn at random.</summary>
+/// <summary>The positive and sampled negative user-item pairs of a batch.</summary>
 internal sealed class TrainingPairs
 {
     public TrainingPairs(Interactions data, int[] users, int negatives, Random random)
@@ -169,7 +169,7 @@ internal sealed class TrainingPairs
         Labels[at] = label;
     }
 
-    // Ten draws: a customer who took up everything has no stranger.
+    // At most ten draws, because a customer who interacted with every item has no negatives.
     private static int Stranger(ReadOnlySpan<int> history, int items, Random random)
     {
         var item = random.Next(items);

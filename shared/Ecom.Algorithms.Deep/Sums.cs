@@ -3,10 +3,10 @@ using static TorchSharp.torch;
 
 namespace Ecom.Algorithms.Deep;
 
-/// <summary>Sums of tensors, in place of the operator.</summary>
+/// <summary>Adds tensors without using the + operator.</summary>
 /// <remarks>
-/// The operator makes the factor 1 at each call, and the garbage collector may free it while the native code still
-/// reads it, so that a training fails now and then.
+/// The operator creates a temporary scalar on each call, which the garbage collector can free while native code still
+/// reads it. That makes training fail intermittently.
 /// </remarks>
 internal static class Sums
 {

@@ -4,29 +4,31 @@ using TorchSharp;
 
 namespace Ecom.Algorithms.Deep;
 
-/// <summary>Whether libtorch can be used in this process, and its start.</summary>
+/// <summary>Loads libtorch into this process.</summary>
 /// <remarks>
-/// libtorch is half a gigabyte of native files for Linux x64 that not every machine can load. Nothing but the models of
-/// this assembly needs it.
+/// libtorch is half a gigabyte of native files for Linux x64 that not every machine can load. Only the models in this
+/// assembly need it.
 /// </remarks>
 public static class TorchRuntime
 {
-    /// <summary>Share of a large product's speed that training reaches, as measured on ml-1m.</summary>
+    /// <summary>The training throughput as a fraction of that of a large matrix product, measured on ml-1m.</summary>
     internal const double Efficiency = 0.4;
 
-    /// <summary>What libtorch itself takes.</summary>
+    /// <summary>The memory that libtorch itself uses.</summary>
     internal const long Bytes = 250L << 20;
 
     private const string Library = "libLibTorchSharp.so";
     private static readonly Lock _gate = new();
     private static bool _loaded;
 
-    /// <summary>Loads libtorch, once a process.</summary>
+    /// <summary>Loads libtorch once per process.</summary>
     /// <param name="directory">
-    /// Where its files lie; null for the folder <c>torch</c> next to the program, else where the build laid them out.
+    /// The directory of its files; null tries the <c>torch</c> folder next to the program, then the build output.
     /// </param>
-    /// <param name="threads">Threads of its operations, at least 1.</param>
-    /// <exception cref="TorchUnavailableException">It cannot be loaded; says why and what to do.</exception>
+    /// <param name="threads">The number of threads for tensor operations, at least 1.</param>
+    /// <exception cref="TorchUnavailableException">
+    /// libtorch cannot be loaded. The message gives the cause and the remedy.
+    /// </exception>
     public static void Load(string? directory = null, int threads = 1)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(threads, 1);
@@ -50,8 +52,8 @@ public static class TorchRuntime
         {
             try
             {
-                // TorchSharp takes the library that is loaded already; left alone it would look in other places and
-                // then copy all native files next to the program.
+                // TorchSharp uses an already loaded library. Otherwise it would search elsewhere and then copy all
+                // native files next to the program.
                 NativeLibrary.Load(Path.Combine(directory, Library));
                 torch.InitializeDeviceType(DeviceType.CPU);
                 return;
@@ -76,7 +78,7 @@ public static class TorchRuntime
 }
 
 /// <summary>libtorch cannot be loaded.</summary>
-/// <param name="reason">What the loader says.</param>
+/// <param name="reason">The loader's error message.</param>
 public sealed class TorchUnavailableException(string reason) : Exception(
     $"Deep models need libtorch, which cannot be loaded here: {reason} It runs on Linux x64 with glibc 2.29 or newer. "
     + "In a checkout, build shared/Ecom.Algorithms.Deep. Without one, run \"dotnet package download Ecom.Deep --source "

@@ -13,15 +13,15 @@ namespace Ecom.Algorithms.Deep;
 /// </remarks>
 public static class VariationalAutoencoder
 {
-    // Forward, gradient by weights and by inputs; the widest layer needs no gradient by its input.
+    // Forward pass plus gradients for weights and inputs. The widest layer needs no input gradient.
     private const double EncoderSteps = 2 * 2.5;
     private const double DecoderSteps = 2 * 1.5;
 
-    /// <summary>Trains on a part, stops early, trains on everything.</summary>
-    /// <param name="interactions">Users × items; weights count as strength of the wish.</param>
+    /// <summary>Finds the number of epochs by early stopping, then retrains on all data.</summary>
+    /// <param name="interactions">Users × items; weights are preference strengths.</param>
     /// <param name="itemIds">Id of each item.</param>
     /// <param name="options">Settings.</param>
-    /// <param name="progress">Called with share done and stage.</param>
+    /// <param name="progress">Called with the completed fraction and the stage.</param>
     /// <param name="cancellation">Stops the fit between two steps.</param>
     /// <exception cref="TorchUnavailableException">libtorch cannot be loaded.</exception>
     public static AutoencoderRecommender Fit(
@@ -41,7 +41,7 @@ public static class VariationalAutoencoder
             data => new AutoencoderNetwork(data, options), interactions, itemIds, progress, cancellation);
     }
 
-    /// <summary>What a fit will take at most, when no epoch is saved by stopping early.</summary>
+    /// <summary>Estimates the maximum cost of a fit, assuming no early stopping.</summary>
     /// <param name="users">Number of histories.</param>
     /// <param name="items">Number of items.</param>
     /// <param name="options">Settings.</param>
@@ -53,7 +53,7 @@ public static class VariationalAutoencoder
         var decoder = (double)items * options.Latent;
         var epoch = users * ((options.EncoderPasses * EncoderSteps * (encoder + decoder))
             + (2 * encoder) + (DecoderSteps * 2 * decoder));
-        // Weights, gradients, two moments; the encoder of the epoch before; batches in several copies.
+        // Weights, gradients and two moments, the previous epoch's encoder, and several copies of a batch.
         var bytes = (16 * (encoder + decoder)) + (4 * encoder) + (40.0 * options.BatchSize * items);
         var operations = epoch * options.Epochs * (options.ValidationShare > 0 ? 2 : 1);
         return new TrainingCost(operations / TorchRuntime.Efficiency, (long)bytes + TorchRuntime.Bytes);

@@ -12,7 +12,7 @@ public sealed record VariationalAutoencoderOptions
     /// <summary>Length of the latent vector, at least 1. Default 400.</summary>
     public int Latent { get; init; } = 400;
 
-    /// <summary>Share of the input that an encoder step does not see, in [0, 1). Default 0.7.</summary>
+    /// <summary>The input dropout rate in encoder steps, in [0, 1). Default 0.7.</summary>
     public double Dropout { get; init; } = 0.7;
 
     /// <summary>
@@ -22,38 +22,38 @@ public sealed record VariationalAutoencoderOptions
     public double Gamma { get; init; } = 0.005;
 
     /// <summary>
-    /// Share of the posterior of the epoch before in the prior, in [0, 0.9): what keeps the encoder from forgetting.
-    /// 0 is the standard normal prior of Mult-VAE. Default 0.75.
+    /// The weight of the previous epoch's posterior in the prior, in [0, 0.9), which keeps the encoder from forgetting.
+    /// 0 gives the standard normal prior of Mult-VAE. Default 0.75.
     /// </summary>
     public double OldPosteriorShare { get; init; } = 0.75;
 
     /// <summary>Passes of the encoder over the data in an epoch, at least 1. Default 3.</summary>
     public int EncoderPasses { get; init; } = 3;
 
-    /// <summary>Step length of Adam. Default 0.001.</summary>
+    /// <summary>Adam's learning rate. Default 0.001.</summary>
     public double LearningRate { get; init; } = 0.001;
 
-    /// <summary>Histories a step, at least 1. Default 250.</summary>
+    /// <summary>The number of histories per step, at least 1. Default 250.</summary>
     public int BatchSize { get; init; } = 250;
 
-    /// <summary>Most epochs, at least 1. Default 100.</summary>
+    /// <summary>The maximum number of epochs, at least 1. Default 100.</summary>
     public int Epochs { get; init; } = 100;
 
     /// <summary>Epochs without a better validation NDCG after which training stops, at least 1. Default 10.</summary>
     public int Patience { get; init; } = 10;
 
     /// <summary>
-    /// Share of each history that is hidden to find when to stop, in [0, 1); 0 trains for all epochs. Default 0.2.
+    /// The fraction of each history held out for early stopping, in [0, 1); 0 trains for all epochs. Default 0.2.
     /// </summary>
     public double ValidationShare { get; init; } = 0.2;
 
-    /// <summary>Seed of everything random. Default 1.</summary>
+    /// <summary>The random seed. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
-    /// <summary>Threads of libtorch, at least 1. Default 1, with which the same seed gives the same model.</summary>
+    /// <summary>The number of libtorch threads, at least 1. Default 1, which makes training reproducible.</summary>
     public int Threads { get; init; } = 1;
 
-    /// <summary>Where libtorch lies, see <see cref="TorchRuntime.Load"/>. Default null.</summary>
+    /// <summary>The directory of libtorch; see <see cref="TorchRuntime.Load"/>. Default null.</summary>
     public string? TorchDirectory { get; init; }
 
     internal void Check()

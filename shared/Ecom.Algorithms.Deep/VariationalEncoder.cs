@@ -3,10 +3,10 @@ using static TorchSharp.torch;
 
 namespace Ecom.Algorithms.Deep;
 
-/// <summary>Histories in, mean and log-variance of the latent vector out.</summary>
+/// <summary>Maps histories to the mean and log-variance of the latent vector.</summary>
 /// <remarks>
-/// Shenbin et al. 2020: densely connected layers, each the layer norm of the swish of an affine map plus all layers
-/// before it. One layer is the encoder of Mult-VAE but for the norm and the activation.
+/// Shenbin et al. 2020: densely connected layers. Each adds all previous layers to an affine map, then applies swish
+/// and layer normalisation. With one layer, it differs from Mult-VAE's encoder only in normalisation and activation.
 /// </remarks>
 internal sealed class VariationalEncoder : nn.Module<Tensor, (Tensor Mean, Tensor LogVariance)>
 {

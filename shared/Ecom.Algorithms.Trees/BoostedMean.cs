@@ -3,13 +3,13 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.Algorithms.Trees;
 
-/// <summary>What <see cref="ShopShare"/> expects of a product, times what trees say usually comes of that.</summary>
+/// <summary>
+/// The <see cref="ShopShare"/> forecast of a product, multiplied by a correction predicted by boosted trees.
+/// </summary>
 /// <param name="product">The product.</param>
-/// <param name="rows">What the trees see of it.</param>
-/// <param name="all">Trees that know all there is.</param>
-/// <param name="before">
-/// Trees that know nothing of the days that back-tests forecast. Whoever asks about the past gets these.
-/// </param>
+/// <param name="rows">The product's feature rows.</param>
+/// <param name="all">The trees trained on all data.</param>
+/// <param name="before">The trees trained without the back-test period, used for forecasts from past origins.</param>
 internal sealed class BoostedMean(DemandHistory product, DemandRow rows, TreeEnsemble all, TreeEnsemble before)
     : IForecaster
 {

@@ -2,15 +2,15 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.Algorithms.Trees;
 
-/// <summary>Orders and list prices of the products of a category, or of a whole shop, added up by day.</summary>
-/// <remarks>What is asked of a day uses nothing that came later. Thread-safe once all products are added.</remarks>
+/// <summary>The daily totals of orders and list prices for a category or the whole shop.</summary>
+/// <remarks>A query for a day uses no later data. Thread-safe once all products are added.</remarks>
 internal sealed class CategoryDays
 {
     private int _first;
     private double[] _orders = [];
     private (float Logarithms, int Products)[] _prices = [];
 
-    /// <param name="product">With at least one day of offers.</param>
+    /// <param name="product">A product with at least one day of offers.</param>
     public void Add(DemandHistory product)
     {
         Cover(product.Offers[0].Day.DayNumber, product.Offers[^1].Day.DayNumber);
@@ -27,7 +27,7 @@ internal sealed class CategoryDays
         }
     }
 
-    /// <summary>Orders up to a day, the older ones fading; 0 for a day that no product has.</summary>
+    /// <summary>Returns the exponentially decayed sum of orders up to a day; 0 for a day without data.</summary>
     public double OrdersUntil(DateOnly day, FadingMemory memory) =>
         PlaceOf(day) is { } at ? memory.Sum(_orders.AsSpan(0, at + 1)) : 0;
 

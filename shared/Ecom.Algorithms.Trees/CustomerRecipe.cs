@@ -3,12 +3,11 @@ using Ecom.Algorithms.Customers;
 
 namespace Ecom.Algorithms.Trees;
 
-/// <summary>How a customer model is made of a shop's orders and visits as they were known at an instant.</summary>
+/// <summary>Trains a customer model from a shop's orders and visits as of a point in time.</summary>
 /// <remarks>
-/// An example is a customer at an origin: their orders before it, and what they did in the days after it, all of which
-/// are past. The origins are the newest, since the customers of a young shop change; what they brought is set
-/// against how busy the shop was then (<see cref="Season"/>). Same orders and recipe, same model, whatever the number
-/// of threads.
+/// An example is a customer at an origin, with their earlier orders and their behaviour in the fully observed period
+/// after it. The most recent origins are used, because a young shop's customers change. Outcomes are adjusted for how
+/// busy the shop was (<see cref="Season"/>). Training is deterministic for any number of threads.
 /// </remarks>
 public sealed record CustomerRecipe
 {
@@ -18,19 +17,19 @@ public sealed record CustomerRecipe
     private const int FewestOfAKind = 50;
     private const double Penalty = 100;
 
-    /// <summary>Days that the model looks ahead, 1 to 366. Default 90.</summary>
+    /// <summary>The prediction horizon in days, 1 to 366. Default 90.</summary>
     public int Days { get; init; } = 90;
 
-    /// <summary>Most origins, at least 1. Default 6.</summary>
+    /// <summary>The maximum number of origins, at least 1. Default 6.</summary>
     public int Origins { get; init; } = 6;
 
     /// <summary>Days between origins, at least 1. Default 7.</summary>
     public int DaysBetween { get; init; } = 7;
 
-    /// <summary>Of the samples of rows and features. Default 1.</summary>
+    /// <summary>The seed for row and feature sampling. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
-    /// <summary>Threads, at least 1; they never change a model. Default 1.</summary>
+    /// <summary>The number of threads, at least 1. It does not affect the model. Default 1.</summary>
     public int Threads { get; init; } = 1;
 
     private GradientBoostingOptions Trees => new()
@@ -47,11 +46,13 @@ public sealed record CustomerRecipe
         Threads = Threads,
     };
 
-    /// <summary>Makes the model.</summary>
-    /// <param name="customers">What each customer did.</param>
-    /// <param name="nowMs">What is not earlier has no part.</param>
-    /// <param name="cancellation">Stops it between the fits.</param>
-    /// <exception cref="CustomerDataException">There are too few customers, or all do the same.</exception>
+    /// <summary>Trains the model.</summary>
+    /// <param name="customers">Each customer's orders and visits.</param>
+    /// <param name="nowMs">The cutoff time. Only earlier data is used.</param>
+    /// <param name="cancellation">Cancels training between fits.</param>
+    /// <exception cref="CustomerDataException">
+    /// There are too few customers, or too few examples in one class.
+    /// </exception>
     public CustomerModel Fit(
         IReadOnlyList<CustomerPast> customers, long nowMs, CancellationToken cancellation = default)
     {
@@ -128,10 +129,10 @@ public sealed record CustomerRecipe
     }
 }
 
-/// <summary>Customers at origins: what was known of each before, and what they spent in the days after.</summary>
-/// <param name="Width">Values of a row.</param>
-/// <param name="Rows">Row by row, as <see cref="CustomerRow.Fill"/> makes them.</param>
-/// <param name="Spent">One for each row.</param>
+/// <summary>Training examples: each customer's features at an origin and their spend in the following days.</summary>
+/// <param name="Width">The number of features per row.</param>
+/// <param name="Rows">The features in row-major order, as written by <see cref="CustomerRow.Fill"/>.</param>
+/// <param name="Spent">The spend for each row.</param>
 internal sealed record CustomerExamples(int Width, List<float> Rows, List<double> Spent)
 {
     private const long Day = 86_400_000;
@@ -160,6 +161,6 @@ internal sealed record CustomerExamples(int Width, List<float> Rows, List<double
     }
 }
 
-/// <summary>Too little is known to make a customer model of.</summary>
-/// <param name="message">What is there and what is needed.</param>
+/// <summary>The exception that is thrown when there is too little data to train a customer model.</summary>
+/// <param name="message">Describes the available and the required data.</param>
 public sealed class CustomerDataException(string message) : Exception(message);

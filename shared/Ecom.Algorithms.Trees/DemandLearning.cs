@@ -4,24 +4,30 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.Algorithms.Trees;
 
-/// <summary>Takes in the products of a shop and learns one <see cref="DemandModel"/> from all of them.</summary>
+/// <summary>Trains one <see cref="DemandModel"/> from all products of a shop.</summary>
 /// <remarks>
-/// <para>One model for all products, as those that won the M5 competition (Makridakis, Spiliotis and Assimakopoulos,
-/// 2022): one product's past is too short to tell how a good week goes on.</para>
-/// <para>An example is a product at an origin, a week apart; its label is what the next four weeks brought, against
-/// what <see cref="ShopShare"/> expected. The trees minimise squares, so an example counts less the farther it was from
-/// that: a bulk order would otherwise set what is expected of all like it.</para>
-/// <para>Price, promotions, holidays and category (<see cref="OfferColumns"/>) tell much in one shop and only add noise
-/// in another, so trees with and without them compete on days that neither has seen. Cost: 300 trees.</para>
+/// <para>
+/// This is a global model, like the winners of the M5 competition (Makridakis, Spiliotis and Assimakopoulos, 2022),
+/// because one product's history is too short to learn from.
+/// </para>
+/// <para>
+/// An example is a product at a weekly origin. Its label is the ratio of the next four weeks' sales to the
+/// <see cref="ShopShare"/> forecast. The trees minimise squared error, so examples far from that forecast are
+/// down-weighted; otherwise one bulk order would dominate the prediction for similar products.
+/// </para>
+/// <para>
+/// Price, promotion, holiday and category features (<see cref="OfferColumns"/>) help in some shops and add noise in
+/// others, so trees with and without them are compared on held-out days. Cost: 300 trees.
+/// </para>
 /// </remarks>
 public sealed class DemandLearning
 {
     private const int FewestExamples = 5_000;
 
-    // More examples take longer and add little: a larger shop is learnt from a sample of its products.
+    // More examples take longer and add little, so larger shops are sampled.
     private const int MostProducts = 4_000;
 
-    // Share by which trees must be better with offers than without; less may be chance.
+    // The relative improvement required to use the offer features. A smaller one may be noise.
     private const double Lead = 0.02;
 
     private static readonly GradientBoostingOptions _options = new()
@@ -45,7 +51,7 @@ public sealed class DemandLearning
     private readonly OfferColumns _offers = new();
     private int _seen;
 
-    /// <summary>Takes in one product, up to the last day that is known.</summary>
+    /// <summary>Adds a product's history up to the last known day.</summary>
     public void Add(DemandHistory product)
     {
         ArgumentNullException.ThrowIfNull(product);
@@ -78,8 +84,8 @@ public sealed class DemandLearning
     /// <summary>
     /// Fits the model. It has no trees if data is scarce, simpler methods did better, or LightGBM is unavailable.
     /// </summary>
-    /// <param name="judgedDays">Last days that back-tests forecast.</param>
-    /// <param name="cancellation">Stops it before the first tree.</param>
+    /// <param name="judgedDays">The number of most recent days that back-tests forecast.</param>
+    /// <param name="cancellation">Cancels training before the first tree.</param>
     public DemandModel Fit(int judgedDays, CancellationToken cancellation = default)
     {
         if (_sizes.Fit() is not { } sizes)
@@ -153,31 +159,31 @@ public sealed class DemandLearning
     }
 }
 
-/// <summary>A product at an origin, with what the four weeks after it brought.</summary>
-/// <param name="Age">Days since the four weeks that it tells of.</param>
-/// <param name="Unit">What was expected.</param>
-/// <param name="Ratio">What came, against it.</param>
-/// <param name="Row">What was known before.</param>
+/// <summary>A training example: a product at an origin, and its sales in the following four weeks.</summary>
+/// <param name="Age">The days since the end of the four weeks.</param>
+/// <param name="Unit">The baseline forecast.</param>
+/// <param name="Ratio">The actual sales divided by the baseline.</param>
+/// <param name="Row">The features at the origin.</param>
 internal readonly record struct DemandExample(int Age, double Unit, double Ratio, float[] Row)
 {
     private const int Month = 28;
     private const int BetweenOrigins = 7;
     private const int ShortestHistory = 14;
 
-    /// <summary>Days that a product must have been sold for to be an example.</summary>
+    /// <summary>The minimum number of days of sales for a product to yield an example.</summary>
     public const int ShortestSeries = ShortestHistory + Month;
 
     private const int Year = 364;
 
-    // Days after which an example counts half, since shops change.
+    // The weight of an example halves after this many days, because shops change.
     private const double HalfLife = 120;
 
-    // Examples that are nearer to what is expected count the same: of the mean, so much is chance.
+    // Examples with a smaller relative error get equal weight, because that much is noise.
     private const double LeastError = 0.6;
 
     public double Weight => Unit * Math.Pow(0.5, Age / HalfLife) / Math.Max(LeastError, Math.Abs(Ratio - 1));
 
-    // Origins of the last year with four weeks after them, and the units a day of those weeks.
+    // Returns the past year's origins that have four weeks after them, with the mean daily units of those weeks.
     public static IEnumerable<(int Age, int Days, double Sold)> OriginsOf(DemandHistory product)
     {
         for (var age = 0; age < Year && product.Units.Length - age >= ShortestSeries; age += BetweenOrigins)

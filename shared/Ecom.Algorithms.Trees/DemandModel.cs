@@ -3,8 +3,8 @@ using Ecom.Algorithms.Forecasting;
 namespace Ecom.Algorithms.Trees;
 
 /// <summary>
-/// What the products of a shop will sell, learnt from all of them: new ones as their likes did, the others by their
-/// share of the shop, corrected by trees where there is enough to learn from.
+/// A demand model trained on all products of a shop. It forecasts new products from similar launches, and other
+/// products from their share of the shop's orders, corrected by trees if there is enough data.
 /// </summary>
 /// <remarks>Immutable and thread-safe. Made by <see cref="DemandLearning"/>.</remarks>
 public sealed class DemandModel
@@ -12,12 +12,12 @@ public sealed class DemandModel
     private readonly NewProducts _newProducts;
     private readonly Func<DemandHistory, IForecaster?> _established;
 
-    /// <param name="newProducts">Knows how products start.</param>
+    /// <param name="newProducts">The launch curves of new products.</param>
     /// <param name="established">The method for any other product.</param>
     internal DemandModel(NewProducts newProducts, Func<DemandHistory, IForecaster?> established) =>
         (_newProducts, _established) = (newProducts, established);
 
-    /// <summary>The method for one product; null if nothing was learnt for such a product.</summary>
+    /// <summary>Returns the forecaster for a product; null if none was trained for such a product.</summary>
     public IForecaster? For(DemandHistory product)
     {
         ArgumentNullException.ThrowIfNull(product);

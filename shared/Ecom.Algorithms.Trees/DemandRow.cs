@@ -4,15 +4,15 @@ using Ecom.Algorithms.Forecasting;
 namespace Ecom.Algorithms.Trees;
 
 /// <summary>
-/// What <see cref="DemandModel"/> looks at: the past of a product, in units of what <see cref="ShopShare"/> expects,
-/// its age, and its <see cref="OfferColumns"/>.
+/// The features of <see cref="DemandModel"/>: a product's history relative to the <see cref="ShopShare"/> forecast, its
+/// age, and its <see cref="OfferColumns"/>.
 /// </summary>
 internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, OfferColumns offers)
 {
-    /// <summary>Values of a row.</summary>
+    /// <summary>The number of features.</summary>
     public const int Width = OfSales + OfferColumns.Width;
 
-    /// <summary>The first of them, which come of sales alone.</summary>
+    /// <summary>The number of leading features that are derived from sales alone.</summary>
     public const int OfSales = 27;
 
     private const int Week = 7;
@@ -20,7 +20,7 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, Offe
     private const int Spread = 56;
     private const int LongestAge = 182;
 
-    // Two units in four weeks: below that a ratio says nothing.
+    // Two units in four weeks. Ratios are meaningless below this level.
     private const double LeastLevel = 2.0 / Month;
 
     private static readonly RecentMean[] _levels =
@@ -39,13 +39,15 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, Offe
 
     private readonly ShopShare _share = new(product, sizes, _memories[2]);
 
-    /// <summary>Where the plain means of four and of eight weeks are.</summary>
+    /// <summary>The indices of the four-week and eight-week means.</summary>
     public static ReadOnlySpan<int> PlainMeans => [0, 1];
 
     /// <summary>Writes the row of one origin.</summary>
     /// <param name="row">As long as <see cref="Width"/>, or as <see cref="OfSales"/>.</param>
     /// <param name="days">Days of the history that are known; at least one.</param>
-    /// <returns>The unit: what is expected, or little if that is less; 0, and no row, if nothing sold lately.</returns>
+    /// <returns>
+    /// The baseline forecast, raised to a small minimum; 0 if nothing sold recently, in which case no row is written.
+    /// </returns>
     public double Fill(Span<float> row, int days)
     {
         var level = _share.Level(days);
@@ -84,7 +86,7 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, Offe
         return unit;
     }
 
-    // Whether the product gains or loses share, from how many orders that is known, and how much bulk orders add.
+    // Writes the trend of the product's share, the number of orders behind it, and the effect of bulk orders.
     private void FillOrders(Span<float> row, int days, double expected)
     {
         Span<double> shares = stackalloc double[_memories.Length];

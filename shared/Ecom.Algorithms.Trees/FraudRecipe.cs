@@ -4,23 +4,23 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Algorithms.Trees;
 
-/// <summary>How a fraud model is made of what was known at an instant.</summary>
+/// <summary>Trains a fraud model from the data known at a point in time.</summary>
 /// <remarks>
-/// A payment is learnt from when it is older than the maturity of labels: by then, no news is good news. What is known
-/// of younger ones are nearly all frauds, since a dispute comes sooner than the certainty that there will be none.
-/// The calibration is that of an earlier model on the last <see cref="CalibrationDays"/> of known payments, which it
-/// has not seen, made of what was known when they began; where that holds too few frauds, of all before them. Same
-/// table and recipe, same model, whatever the number of threads.
+/// A payment is used for training once its label has matured; without a dispute by then, it counts as genuine. Labels
+/// of younger payments are nearly all frauds and would bias the model. Calibration is fitted on the last
+/// <see cref="CalibrationDays"/> of matured payments, scored by an earlier model. That model is trained on what was
+/// known when this period began or, if that has too few frauds, on all payments before it. Training is deterministic
+/// for any number of threads.
 /// </remarks>
 public sealed record FraudRecipe
 {
     private const long Day = 86_400_000;
 
-    // Operations for a value and level of a tree, and for a pair of values of a logistic regression: measured.
+    // Measured operation counts per value and tree level, and per pair of values in a logistic regression.
     private const double OperationsOfTree = 400;
     private const double OperationsOfPair = 1_700;
 
-    // Genuine payments that each model of trees sees: so many for each fraud, and enough to hold rare ways of buying.
+    // The genuine payments sampled for each tree model: a ratio per fraud, and a minimum that covers rare behaviour.
     private const int GenuinePerFraud = 10;
     private const int LeastGenuine = 40_000;
 
@@ -30,12 +30,12 @@ public sealed record FraudRecipe
         Trees = 200, Rows = 0.5, Columns = 0.5, Models = 3,
     };
 
-    /// <summary>Squared penalty of the logistic regression's weights, not negative. Default 1.</summary>
+    /// <summary>The L2 penalty of the logistic regression's weights, not negative. Default 1.</summary>
     public double Penalty { get; init; } = 1;
 
     /// <summary>
-    /// Most payments that a logistic regression is fitted on, the newest; more would change its few weights little and
-    /// cost the square of the features each. At least 1. Default 100,000.
+    /// The maximum number of recent payments for a logistic regression, at least 1. More would barely change its
+    /// weights, and each costs features² operations. Default 100,000.
     /// </summary>
     public int MostForTerms { get; init; } = 100_000;
 
@@ -45,24 +45,28 @@ public sealed record FraudRecipe
     /// <summary>Days of known payments that the calibration is fitted on, at least 1. Default 14.</summary>
     public int CalibrationDays { get; init; } = 14;
 
-    /// <summary>Days of known payments that the isolation forest looks at, at least 1. Default 28.</summary>
+    /// <summary>The days of matured payments that the isolation forest is trained on, at least 1. Default 28.</summary>
     public int AnomalyDays { get; init; } = 28;
 
-    /// <summary>Frauds that a fit, and a calibration, must rest on, at least 1. Default 20.</summary>
+    /// <summary>The minimum number of frauds for training and for calibration, at least 1. Default 20.</summary>
     public int LeastFrauds { get; init; } = 20;
 
-    /// <summary>Positions of the features that no label enters; empty for a model without a forest.</summary>
+    /// <summary>
+    /// The indices of the features that do not depend on labels; empty for a model without an isolation forest.
+    /// </summary>
     public IReadOnlyList<int> Unlabelled { get; init; } = [];
 
-    /// <summary>Of the samples of rows and features. Default 1.</summary>
+    /// <summary>The seed for row and feature sampling. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
-    /// <summary>Threads, at least 1; they never change a model. Default 1.</summary>
+    /// <summary>The number of threads, at least 1. It does not affect the model. Default 1.</summary>
     public int Threads { get; init; } = 1;
 
-    /// <summary>What <see cref="Fit"/> takes besides the table, at most: less where frauds are rare.</summary>
-    /// <param name="rows">Payments.</param>
-    /// <param name="features">Values of a vector.</param>
+    /// <summary>
+    /// Estimates the maximum cost of <see cref="Fit"/>, excluding the table. The cost is lower if frauds are rare.
+    /// </summary>
+    /// <param name="rows">The number of payments.</param>
+    /// <param name="features">The number of features.</param>
     public TrainingCost CostOf(int rows, int features)
     {
         if (Trees is { } boosting)
@@ -79,19 +83,21 @@ public sealed record FraudRecipe
             2L * fitted * features * (sizeof(float) + sizeof(double)));
     }
 
-    /// <summary>The payments that may be learnt from at an instant.</summary>
+    /// <summary>Returns the range of payments whose labels have matured at a given time.</summary>
     public Range KnownAt(FraudTable table, long asOfMs)
     {
         ArgumentNullException.ThrowIfNull(table);
         return ..table.FirstAt(asOfMs - (long)LabelMaturity.TotalMilliseconds);
     }
 
-    /// <summary>Makes the model of what was known at an instant.</summary>
-    /// <param name="table">Payments. Later ones, and labels that arrived later, have no part.</param>
-    /// <param name="asOfMs">The instant, milliseconds since 1970.</param>
+    /// <summary>Trains the model on the data known at a given time.</summary>
+    /// <param name="table">The payments. Later payments and labels are ignored.</param>
+    /// <param name="asOfMs">The cutoff, in Unix milliseconds.</param>
     /// <param name="report">Called with each step.</param>
     /// <param name="cancellation">Stops the fit.</param>
-    /// <exception cref="FraudDataException">Too few frauds are known; says how many are needed.</exception>
+    /// <exception cref="FraudDataException">
+    /// Too few frauds are known. The message states how many are needed.
+    /// </exception>
     public FraudModel Fit(
         FraudTable table, long asOfMs, Action<string>? report = null, CancellationToken cancellation = default)
     {
@@ -116,7 +122,7 @@ public sealed record FraudRecipe
         var margins = FitMargins(table, known, asOfMs, cancellation);
         if (Unlabelled.Count > 0)
         {
-            report?.Invoke("fitting what is odd");
+            report?.Invoke("fitting the anomaly model");
         }
 
         var newest = table.FirstAt(asOfMs - (long)LabelMaturity.TotalMilliseconds - (AnomalyDays * Day))..until;
@@ -148,7 +154,7 @@ public sealed record FraudRecipe
         return LogisticTerms.Fit(table.Rows(rows).Span[(first * table.Width)..], table.Width, labels[first..], Penalty);
     }
 
-    // The newest, and as many before them as it takes to have the least number of frauds.
+    // Uses the newest rows, extended backwards until they contain the minimum number of frauds.
     private int FirstForTerms(bool[] labels)
     {
         var first = Math.Max(0, labels.Length - MostForTerms);
@@ -185,6 +191,6 @@ public sealed record FraudRecipe
     }
 }
 
-/// <summary>Too little is known to make a fraud model of.</summary>
-/// <param name="message">What is there and what is needed.</param>
+/// <summary>The exception that is thrown when there is too little data to train a fraud model.</summary>
+/// <param name="message">Describes the available and the required data.</param>
 public sealed class FraudDataException(string message) : Exception(message);

@@ -7,20 +7,19 @@ using BinaryModel = Microsoft.ML.Calibrators.CalibratedModelParametersBase<
 
 namespace Ecom.Algorithms.Trees;
 
-/// <summary>Learns from tables: boosted trees for classes and for amounts.</summary>
+/// <summary>Trains gradient-boosted trees for classification and regression.</summary>
 /// <remarks>
-/// G. Ke et al., "LightGBM: a highly efficient gradient boosting decision tree", 2017, through Microsoft.ML. What comes
-/// out are plain arrays, so that serving needs no library, and a row gets the same bits there as in training. The same
-/// rows, options and seed give the same trees, whatever the number of threads. Cost: about rows × features × log₂
-/// leaves / 2 a tree.
+/// G. Ke et al., "LightGBM: a highly efficient gradient boosting decision tree", 2017, through Microsoft.ML. The result
+/// is plain arrays, so serving needs no library and gives bit-identical scores. The same rows, options and seed give
+/// the same trees for any number of threads. Cost per tree: about rows × features × log₂ leaves / 2.
 /// </remarks>
 public static class GradientBoosting
 {
-    /// <summary>Learns which rows are positive: the margin is their log-odds.</summary>
-    /// <param name="rows">Row by row, as many values as features; NaN is missing.</param>
-    /// <param name="features">Values of a row, at least 1.</param>
+    /// <summary>Trains a binary classifier whose margin is the log-odds.</summary>
+    /// <param name="rows">The features in row-major order; NaN means missing.</param>
+    /// <param name="features">The number of features, at least 1.</param>
     /// <param name="labels">Whether each row is positive; both classes must occur.</param>
-    /// <param name="options">How.</param>
+    /// <param name="options">The training options.</param>
     /// <param name="cancellation">Stops the fit before the first tree.</param>
     /// <exception cref="ArgumentException">Sizes differ, or a class is missing.</exception>
     public static TreeEnsemble Fit(
@@ -52,12 +51,12 @@ public static class GradientBoosting
         });
     }
 
-    /// <summary>Learns amounts: the margin is the expected one.</summary>
-    /// <param name="rows">Row by row, as many values as features; NaN is missing.</param>
-    /// <param name="features">Values of a row, at least 1.</param>
+    /// <summary>Trains a regression model whose margin is the expected value.</summary>
+    /// <param name="rows">The features in row-major order; NaN means missing.</param>
+    /// <param name="features">The number of features, at least 1.</param>
     /// <param name="amounts">The amount of each row, finite.</param>
-    /// <param name="options">How.</param>
-    /// <param name="weights">How much each row counts, above 0; null: all the same.</param>
+    /// <param name="options">The training options.</param>
+    /// <param name="weights">The positive weight of each row; null for equal weights.</param>
     /// <param name="cancellation">Stops the fit before the first tree.</param>
     /// <exception cref="ArgumentException">Sizes differ, or an amount is not finite.</exception>
     public static TreeEnsemble Fit(

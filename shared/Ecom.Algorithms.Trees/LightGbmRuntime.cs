@@ -6,7 +6,7 @@ namespace Ecom.Algorithms.Trees;
 /// <summary>Loads LightGBM's native library. Training trees needs it; scoring with them does not.</summary>
 public static class LightGbmRuntime
 {
-    /// <summary>Tells an operator what the library requires.</summary>
+    /// <summary>The error message that lists the library's requirements.</summary>
     public const string UnavailableMessage =
         "LightGBM cannot be loaded. It needs an x64 processor and OpenMP (on Debian, the package libgomp1).";
 

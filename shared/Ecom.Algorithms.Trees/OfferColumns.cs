@@ -2,15 +2,15 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.Algorithms.Trees;
 
-/// <summary>The part of a <see cref="DemandRow"/> that tells of price, promotions, holidays and category.</summary>
+/// <summary>The price, promotion, holiday and category features of a <see cref="DemandRow"/>.</summary>
 /// <remarks>
-/// Only days up to the origin count. What a price, promotion or event does on its own days is a factor outside the
-/// model, taken out of the past and put on the forecast; the trees learn what is left, such as the lull after a sale.
+/// Only days up to the origin are used. The direct effect of a price, promotion or event is a factor outside the model,
+/// removed from the history and applied to the forecast. The trees learn the remainder, such as the dip after a sale.
 /// Thread-safe once all products are added.
 /// </remarks>
 internal sealed class OfferColumns
 {
-    /// <summary>Values that it writes.</summary>
+    /// <summary>The number of features.</summary>
     public const int Width = 7;
 
     private const int Fortnight = 14;
@@ -22,7 +22,7 @@ internal sealed class OfferColumns
     private readonly Dictionary<string, CategoryDays> _categories = [];
     private readonly CategoryDays _shop = new();
 
-    /// <summary>Counts a product for its category and the shop.</summary>
+    /// <summary>Adds a product to the totals of its category and the shop.</summary>
     public void Add(DemandHistory product)
     {
         if (product.Offers.Length == 0)
@@ -38,7 +38,7 @@ internal sealed class OfferColumns
         }
     }
 
-    /// <summary>Writes the values of one origin; ordinary ones for what is unknown.</summary>
+    /// <summary>Writes the features for one origin, with neutral values for unknown ones.</summary>
     /// <param name="row">As long as <see cref="Width"/>.</param>
     /// <param name="product">The product.</param>
     /// <param name="days">Days of the history that are known; at least one.</param>
@@ -64,7 +64,7 @@ internal sealed class OfferColumns
         FillRecent(row[3..], late);
     }
 
-    // The list price against its mean, the discount of four weeks, days since a promotion, and days of events.
+    // The list price relative to its mean, the four-week mean discount, days since a promotion, and event days.
     private static void FillRecent(Span<float> row, ReadOnlySpan<OfferDay> late)
     {
         var (prices, priced) = (0.0, 0);

@@ -5,31 +5,31 @@ using Microsoft.ML.Trainers.FastTree;
 
 namespace Ecom.Algorithms.Trees;
 
-/// <summary>Rows as Microsoft.ML reads them, and the trees that it grows of them as our own arrays.</summary>
+/// <summary>Passes rows to Microsoft.ML and converts the trained trees into arrays.</summary>
 /// <remarks>
-/// A trained tree doesn't tell which way a split sends missing values. So they stand below all others, and a feature
-/// that is often missing has a second column, where they stand above all others: a split by that one sends them right.
+/// A trained tree does not expose where a split sends missing values. They are therefore encoded as the lowest value,
+/// and a feature that is often missing gets a second column that encodes them as the highest value. A split on that
+/// column sends them right.
 /// </remarks>
 internal sealed class TrainingTable
 {
     /// <summary>Column of the features.</summary>
     public const string Values = nameof(Line.Values);
 
-    /// <summary>Column of the label of classes.</summary>
+    /// <summary>The name of the classification label column.</summary>
     public const string IsPositive = nameof(Line.IsPositive);
 
-    /// <summary>Column of the label of amounts.</summary>
+    /// <summary>The name of the regression label column.</summary>
     public const string Amount = nameof(Line.Amount);
 
-    /// <summary>Column of how much a row counts.</summary>
+    /// <summary>The name of the row weight column.</summary>
     public const string Weight = nameof(Line.Weight);
 
-    // Rows that say what is expected in the middle of a tree, and what is often missing: more would change it little.
+    // The sample size for estimating inner node values and missing rates. More rows would change little.
     private const int MostLookedAt = 50_000;
     private const double OftenMissing = 0.01;
 
-    // LightGBM keeps its number of threads for the whole process: two fits that want another one write past the end of
-    // what the first has laid out.
+    // LightGBM's thread count is process-wide. Concurrent fits with different counts overrun its buffers.
     private static readonly Lock _fitting = new();
 
     private readonly ReadOnlyMemory<float> _rows;
@@ -39,7 +39,7 @@ internal sealed class TrainingTable
     private readonly int _count;
     private readonly int _step;
 
-    // Features of the columns behind the others.
+    // The features that have a second column, appended after the regular ones.
     private readonly int[] _repeated;
 
     public TrainingTable(
@@ -62,13 +62,15 @@ internal sealed class TrainingTable
         _repeated = [.. Enumerable.Range(0, features).Where(IsOftenMissing)];
     }
 
-    /// <summary>At least 1: a tree that sees a share of the features sees more of the columns.</summary>
+    /// <summary>The ratio of columns to features, at least 1, used to scale the feature sampling fraction.</summary>
     public double ColumnsPerFeature => 1 + ((double)_repeated.Length / _features);
 
-    // What is added to each margin.
+    // The offset added to each margin.
     private double Correction { get; init; }
 
-    /// <summary>All positive rows and a sample of the others; this table if it has no more of them.</summary>
+    /// <summary>
+    /// Returns all positive rows and a sample of the negative ones, or this table if it is within the limit.
+    /// </summary>
     /// <remarks>Keeping a share of the negatives divides all odds by that share, which the margins undo.</remarks>
     public TrainingTable WithFewerNegatives(int most, int seed)
     {
@@ -94,11 +96,13 @@ internal sealed class TrainingTable
         };
     }
 
-    /// <summary>Grows trees.</summary>
-    /// <param name="trainer">Makes what grows them.</param>
-    /// <param name="treesOf">Where they are in what it made.</param>
-    /// <param name="seed">Of its samples.</param>
-    /// <param name="cancellation">Stops it while the rows are read; the library cannot be stopped later.</param>
+    /// <summary>Trains the trees.</summary>
+    /// <param name="trainer">Creates the trainer.</param>
+    /// <param name="treesOf">Extracts the trees from the fitted model.</param>
+    /// <param name="seed">The sampling seed.</param>
+    /// <param name="cancellation">
+    /// Cancels while rows are being read. The library cannot be cancelled after that.
+    /// </param>
     public TreeEnsemble Fit<TFitted>(
         Func<MLContext, IEstimator<TFitted>> trainer,
         Func<TFitted, RegressionTreeEnsemble> treesOf,
@@ -126,7 +130,7 @@ internal sealed class TrainingTable
         }
     }
 
-    // One line for all rows: whoever reads it copies what it needs before the next.
+    // One instance is reused for all rows; the reader copies the values before advancing.
     private IEnumerable<Line> Lines(CancellationToken cancellation)
     {
         var line = new Line { Values = new float[_features + _repeated.Length] };
@@ -163,7 +167,7 @@ internal sealed class TrainingTable
         return missing > OftenMissing * _count / _step;
     }
 
-    // From the root on, level by level, both children side by side; a child below zero is the leaf ~child.
+    // Breadth-first order with adjacent siblings. A negative child index denotes the leaf ~child.
     private TreeNode[] NodesOf(RegressionTree tree, double weight)
     {
         var (nodes, waiting) = (new List<TreeNode>(), new Queue<int>([0]));
@@ -189,7 +193,7 @@ internal sealed class TrainingTable
         return [.. nodes];
     }
 
-    // What is expected at a node is the mean of the leaves below it, by the rows that reach them.
+    // A node's expected value is the mean of its leaves, weighted by the rows that reach them.
     private void Expect(List<TreeNode[]> trees)
     {
         foreach (var tree in trees)

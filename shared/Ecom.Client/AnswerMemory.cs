@@ -1,12 +1,12 @@
 namespace Ecom.Client;
 
-/// <summary>Answers of the platform, for when it is down. Bounded; safe for use by many threads.</summary>
+/// <summary>A bounded, thread-safe cache of responses, used when the platform is unavailable.</summary>
 internal sealed class AnswerMemory(EcomClientOptions settings, TimeProvider clock)
 {
     private const int RecentAnswers = 256;
     private const int DefaultCount = 10;
 
-    // Direct-mapped by the question; an entry never changes.
+    // Direct-mapped by request path. Entries are immutable.
     private readonly Entry?[] _last = new Entry?[settings.FallbackCacheSize];
     private readonly Entry?[] _recent = new Entry?[Math.Min(RecentAnswers, settings.FallbackCacheSize)];
     private int _next = -1;
@@ -26,7 +26,7 @@ internal sealed class AnswerMemory(EcomClientOptions settings, TimeProvider cloc
         }
     }
 
-    /// <summary>Forgets what was answered to a visitor: it names what is to be hidden.</summary>
+    /// <summary>Removes a visitor's cached responses, which may contain a product that must now be hidden.</summary>
     public void Forget(string? customerId, string? anonymousId)
     {
         for (var at = 0; at < _last.Length; at++)
@@ -42,7 +42,7 @@ internal sealed class AnswerMemory(EcomClientOptions settings, TimeProvider cloc
     }
 
     /// <summary>
-    /// The best answer that memory allows; null if there is none, unless an empty one is wanted then.
+    /// Returns the best fallback response. If there is none, returns null or, if configured, an empty response.
     /// </summary>
     public Recommendations? Recall(string path, RecommendationQuestion question)
     {
@@ -61,7 +61,7 @@ internal sealed class AnswerMemory(EcomClientOptions settings, TimeProvider cloc
             };
         }
 
-        // Which products fit a filter the client cannot tell, and a strict one wants no others.
+        // The client cannot evaluate filters, so a strict filter rules out the generic fallbacks.
         var answer = question is { HasFilter: true, Strict: true }
             ? null
             : Of(question, Popular(), AnswerOrigin.Popular)

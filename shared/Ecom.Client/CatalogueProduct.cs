@@ -2,18 +2,18 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Client;
 
-/// <summary>A product of the catalogue, whole: what is left out becomes unknown.</summary>
+/// <summary>A complete catalogue product. Omitted values become unknown.</summary>
 public sealed record CatalogueProduct
 {
-    /// <summary>1–100 characters.</summary>
+    /// <summary>The product id, 1–100 characters.</summary>
     [JsonPropertyName("product_id")]
     public required string ProductId { get; init; }
 
-    /// <summary>Name shown to people.</summary>
+    /// <summary>The display name.</summary>
     [JsonPropertyName("name")]
     public required string Name { get; init; }
 
-    /// <summary>Brand.</summary>
+    /// <summary>The brand name.</summary>
     [JsonPropertyName("brand")]
     public string? Brand { get; init; }
 
@@ -25,15 +25,15 @@ public sealed record CatalogueProduct
     [JsonPropertyName("price")]
     public decimal? Price { get; init; }
 
-    /// <summary>What one unit costs the shop, in major units; null if unknown.</summary>
+    /// <summary>The unit cost in major units; null if unknown.</summary>
     [JsonPropertyName("cost")]
     public decimal? Cost { get; init; }
 
-    /// <summary>ISO 4217; null is the shop's base currency.</summary>
+    /// <summary>The ISO 4217 currency code; null means the shop's base currency.</summary>
     [JsonPropertyName("currency")]
     public string? Currency { get; init; }
 
-    /// <summary>Units on hand; null is unknown, which is not zero.</summary>
+    /// <summary>The units on hand; null means unknown, not zero.</summary>
     [JsonPropertyName("stock")]
     public int? Stock { get; init; }
 
@@ -41,19 +41,19 @@ public sealed record CatalogueProduct
     [JsonPropertyName("active")]
     public bool Active { get; init; } = true;
 
-    /// <summary>From when it is sold, inclusive; null if there is no start.</summary>
+    /// <summary>The start of availability, inclusive; null if there is none.</summary>
     [JsonPropertyName("available_from")]
     public DateTimeOffset? AvailableFrom { get; init; }
 
-    /// <summary>Until when it is sold, exclusive; null if there is no end.</summary>
+    /// <summary>The end of availability, exclusive; null if there is none.</summary>
     [JsonPropertyName("available_until")]
     public DateTimeOffset? AvailableUntil { get; init; }
 
-    /// <summary>What else describes it, by name without colon, at most 50; null if unknown.</summary>
+    /// <summary>Up to 50 additional attributes, whose names must not contain a colon; null if unknown.</summary>
     [JsonPropertyName("attributes")]
     public IReadOnlyDictionary<string, string>? Attributes { get; init; }
 
-    /// <summary>When it changed; null is the time of receipt.</summary>
+    /// <summary>The time of the change; null means the time of receipt.</summary>
     [JsonPropertyName("changed_at")]
     public DateTimeOffset? ChangedAt { get; init; }
 }

@@ -1,21 +1,25 @@
 namespace Ecom.Client;
 
-/// <summary>Asks the platform who a customer is and what they will do. Safe for use by many threads.</summary>
-/// <param name="http">Base address, time-out, and a key of scope read.</param>
-/// <exception cref="EcomRequestException">Of every method: refused, unknown (404), or the platform is down.</exception>
+/// <summary>Reads customer profiles and predictions. This class is thread-safe.</summary>
+/// <param name="http">A client with a base address, a timeout and an API key with the read scope.</param>
+/// <exception cref="EcomRequestException">
+/// Thrown by any method if the request is rejected, the customer is not found (404) or the platform is unavailable.
+/// </exception>
 public sealed class CustomerClient(HttpClient http)
 {
     private readonly JsonRequests _requests = new(http);
 
-    /// <summary>What a customer did until now, and the segment that they are in.</summary>
+    /// <summary>Gets a customer's activity so far and their segment.</summary>
     public Task<CustomerProfile> GetProfileAsync(string customerId, CancellationToken cancellation = default) =>
         _requests.SendAsync<CustomerProfile>(HttpMethod.Get, Path(customerId, "profile"), null, cancellation);
 
-    /// <summary>What to offer a customer next, best first.</summary>
+    /// <summary>Gets the products to offer to a customer next, best first.</summary>
     /// <param name="customerId">The customer.</param>
-    /// <param name="count">Products wanted, 1 to 10.</param>
-    /// <param name="cancellation">Stops waiting.</param>
-    /// <returns>Null if the platform does not know it now, or if the customer does not want to be profiled.</returns>
+    /// <param name="count">The number of products, 1 to 10.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    /// <returns>
+    /// The products; null if they are currently unavailable or the customer has opted out of profiling.
+    /// </returns>
     public async Task<IReadOnlyList<OfferedProduct>?> GetNextProductsAsync(
         string customerId, int count = 3, CancellationToken cancellation = default)
     {
@@ -24,11 +28,14 @@ public sealed class CustomerClient(HttpClient http)
         return answer.NextProducts;
     }
 
-    /// <summary>Whether a customer will order, when, and for how much. Unknown until a first order.</summary>
+    /// <summary>
+    /// Predicts whether and when a customer will order, and how much they will spend. Requires a first order.
+    /// </summary>
     public Task<CustomerPrediction> GetPredictionsAsync(string customerId, CancellationToken cancellation = default) =>
         _requests.SendAsync<CustomerPrediction>(HttpMethod.Get, Path(customerId, "predictions"), null, cancellation);
 
-    /// <summary>What a customer brings in a year. Unknown until a first order, and in a shop with few customers.
+    /// <summary>
+    /// Gets a customer's expected one-year value. Unavailable before a first order and in shops with few customers.
     /// </summary>
     public Task<CustomerLifetime> GetLifetimeAsync(string customerId, CancellationToken cancellation = default) =>
         _requests.SendAsync<CustomerLifetime>(HttpMethod.Get, Path(customerId, "lifetime"), null, cancellation);
@@ -39,33 +46,35 @@ public sealed class CustomerClient(HttpClient http)
     private sealed record Offers(IReadOnlyList<OfferedProduct>? NextProducts);
 }
 
-/// <summary>What a customer did until now. Money is in minor units of the base currency.</summary>
+/// <summary>A customer's activity so far. Amounts are in minor units of the base currency.</summary>
 /// <param name="CustomerId">The customer.</param>
 /// <param name="Segment">For example "Champions"; null before a first segmentation.</param>
-/// <param name="Orders">Orders that were not cancelled.</param>
-/// <param name="Spent">What they cost.</param>
-/// <param name="Refunded">What was sent back of it.</param>
-/// <param name="LastOrderAt">The newest of them; null without one.</param>
-/// <param name="Views">Products looked at.</param>
+/// <param name="Orders">The number of orders that were not cancelled.</param>
+/// <param name="Spent">The total amount of these orders.</param>
+/// <param name="Refunded">The total amount refunded.</param>
+/// <param name="LastOrderAt">The time of the latest order; null if there is none.</param>
+/// <param name="Views">The number of product views.</param>
 public sealed record CustomerProfile(
     string CustomerId, string? Segment, int Orders, long Spent, long Refunded, DateTimeOffset? LastOrderAt, long Views)
 {
-    /// <summary>What the customer likes; null if the platform does not tell.</summary>
+    /// <summary>The customer's interests; null if the platform does not provide them.</summary>
     public CustomerInterests? Interests { get; init; }
 }
 
 /// <summary>A product to offer to a customer.</summary>
 /// <param name="ProductId">The product.</param>
-/// <param name="Name">Its name; null if the catalogue does not tell.</param>
-/// <param name="Reason">Why this one.</param>
+/// <param name="Name">The product name; null if it is not in the catalogue.</param>
+/// <param name="Reason">Why the product is recommended.</param>
 public sealed record OfferedProduct(string ProductId, string? Name, RecommendationReason Reason);
 
-/// <summary>What a customer likes, by all that they did with products; newer weighs more.</summary>
-/// <param name="Categories">Shares of all that they like, by category; below 0 for dislike.</param>
-/// <param name="Brands">The same by brand.</param>
+/// <summary>
+/// A customer's interests, derived from their product interactions. Recent interactions have more weight.
+/// </summary>
+/// <param name="Categories">The share of interest by category; negative values indicate dislike.</param>
+/// <param name="Brands">The share of interest by brand.</param>
 /// <param name="PriceLevel">"low", "middle" or "high"; null if unknown.</param>
 /// <param name="Discounts">Share of orders with a discount; null without orders.</param>
-/// <param name="Hour">Hour of the shop's day in which they are mostly here; null if unknown.</param>
+/// <param name="Hour">The hour, in the shop's time zone, in which the customer is most active; null if unknown.</param>
 /// <param name="Device">"mobile", "tablet" or "desktop"; null if unknown.</param>
 public sealed record CustomerInterests(
     IReadOnlyDictionary<string, double> Categories,
@@ -75,21 +84,21 @@ public sealed record CustomerInterests(
     int? Hour,
     string? Device);
 
-/// <summary>What a customer brings within a year, by when and how often they ordered.</summary>
+/// <summary>A customer's expected value over one year, based on the recency and frequency of their orders.</summary>
 /// <param name="CustomerId">The customer.</param>
-/// <param name="ExpectedOrders">Days with an order.</param>
-/// <param name="Value">What they bring, minor units of the base currency.</param>
-/// <param name="Active">Probability that the customer has not left for good.</param>
+/// <param name="ExpectedOrders">The expected number of days with an order.</param>
+/// <param name="Value">The expected value, in minor units of the base currency.</param>
+/// <param name="Active">The probability that the customer has not churned.</param>
 public sealed record CustomerLifetime(string CustomerId, double ExpectedOrders, long Value, double Active);
 
-/// <summary>What a customer will do. Money is in minor units of the base currency.</summary>
+/// <summary>A customer's predicted behaviour. Amounts are in minor units of the base currency.</summary>
 /// <param name="CustomerId">The customer.</param>
-/// <param name="BuysWithin30Days">Probability of an order.</param>
-/// <param name="BuysWithin90Days">Probability of an order.</param>
-/// <param name="NextOrder">As likely sooner as later comes the next one; null if that is beyond two years.</param>
-/// <param name="ExpectedSpend">What such customers spend in 90 days on average: for sums over many.</param>
-/// <param name="TypicalSpend">This one spends as likely more as less in 90 days.</param>
-/// <param name="Reasons">What weighs most, the heaviest first.</param>
+/// <param name="BuysWithin30Days">The probability of an order within 30 days.</param>
+/// <param name="BuysWithin90Days">The probability of an order within 90 days.</param>
+/// <param name="NextOrder">The median predicted date of the next order; null if it is more than two years away.</param>
+/// <param name="ExpectedSpend">The mean predicted spend in 90 days. Use it for totals over many customers.</param>
+/// <param name="TypicalSpend">The median predicted spend in 90 days.</param>
+/// <param name="Reasons">The most influential factors, strongest first.</param>
 public sealed record CustomerPrediction(
     string CustomerId,
     double BuysWithin30Days,
@@ -99,8 +108,8 @@ public sealed record CustomerPrediction(
     long TypicalSpend,
     IReadOnlyList<CustomerReason> Reasons);
 
-/// <summary>Something that speaks for an order, or against it.</summary>
-/// <param name="What">For example "days since the last order".</param>
+/// <summary>A factor that makes an order more or less likely.</summary>
+/// <param name="What">The factor, for example "days since the last order".</param>
 /// <param name="Value">The customer's value.</param>
 /// <param name="Makes">"more likely" or "less likely".</param>
 public sealed record CustomerReason(string What, double Value, string Makes);

@@ -2,13 +2,11 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Client;
 
-/// <summary>
-/// What a shop knows of a customer, for <see cref="ShopEvent.Identify(string, string, CustomerTraits)"/>.
-/// </summary>
-/// <remarks>What is null or empty stays as it was.</remarks>
+/// <summary>A customer's traits, for <see cref="ShopEvent.Identify(string, string, CustomerTraits)"/>.</summary>
+/// <remarks>Null or empty traits leave the stored value unchanged.</remarks>
 public sealed record CustomerTraits
 {
-    /// <summary>Year of birth. The platform never keeps a birthday.</summary>
+    /// <summary>The year of birth. The platform never stores a full date of birth.</summary>
     public int? BirthYear { get; init; }
 
     /// <summary>"female", "male" or "other".</summary>
@@ -23,17 +21,17 @@ public sealed record CustomerTraits
     /// <summary>City.</summary>
     public string? City { get; init; }
 
-    /// <summary>E-mail address; the platform keeps a keyed hash and the domain.</summary>
+    /// <summary>The email address. The platform stores only a keyed hash and the domain.</summary>
     public string? Email { get; init; }
 
     /// <summary>When the account was created.</summary>
     public DateTimeOffset? CreatedAt { get; init; }
 
-    /// <summary>What the customer allows, by purpose.</summary>
+    /// <summary>The customer's consents, by purpose.</summary>
     public IReadOnlyList<CustomerConsent> Consents { get; init; } = [];
 
     /// <summary>
-    /// The shop's own traits by name: those that the platform's setting <c>Ingestion:Traits</c> names are kept.
+    /// Custom traits by name. Only those listed in the platform's <c>Ingestion:Traits</c> setting are stored.
     /// </summary>
     public IReadOnlyDictionary<string, object?> Own { get; init; } = new Dictionary<string, object?>();
 
@@ -54,16 +52,16 @@ public sealed record CustomerTraits
     }
 }
 
-/// <summary>What a customer said about one purpose. The newest counts.</summary>
-/// <param name="Purpose">What for: "marketing", for example.</param>
+/// <summary>A customer's consent for one purpose. The most recent one applies.</summary>
+/// <param name="Purpose">The purpose, for example "marketing".</param>
 /// <param name="Granted">False if it was withdrawn.</param>
-/// <param name="At">When; null is the time of the event.</param>
+/// <param name="At">When consent was given or withdrawn; null means the time of the event.</param>
 public sealed record CustomerConsent(
     [property: JsonPropertyName("purpose")] string Purpose,
     [property: JsonPropertyName("granted")] bool Granted,
     [property: JsonPropertyName("at")] DateTimeOffset? At = null)
 {
-    /// <summary>Where the customer said so, such as "checkout"; at most 100 characters.</summary>
+    /// <summary>Where the consent was collected, such as "checkout"; at most 100 characters.</summary>
     [JsonPropertyName("source")]
     public string? Source { get; init; }
 }

@@ -6,13 +6,13 @@ using Polly;
 
 namespace Ecom.Client;
 
-/// <summary>Registration of the clients.</summary>
+/// <summary>Registers the Ecom clients for dependency injection.</summary>
 public static class EcomClientExtensions
 {
-    /// <summary>Name of the HttpClient that asks for recommendations, to configure it further.</summary>
+    /// <summary>The name of the HttpClient that requests recommendations, for further configuration.</summary>
     public const string PageClient = "Ecom.Recommendation";
 
-    /// <summary>Name of the HttpClient of feedback and explanations.</summary>
+    /// <summary>The name of the HttpClient for feedback and explanations.</summary>
     public const string BackgroundClient = "Ecom.Recommendation.Patient";
 
     /// <summary>Deprecated. Use <see cref="BackgroundClient"/>.</summary>
@@ -22,24 +22,26 @@ public static class EcomClientExtensions
     /// <summary>Name of the HttpClient that sends events.</summary>
     public const string EventClient = "Ecom.Ingestion";
 
-    /// <summary>Name of the HttpClient of planning.</summary>
+    /// <summary>The name of the HttpClient for planning.</summary>
     public const string PlannerClient = "Ecom.Forecasting";
 
-    /// <summary>Name of the HttpClient that asks about customers.</summary>
+    /// <summary>The name of the HttpClient for customer data.</summary>
     public const string ProfileClient = "Ecom.Profiling";
 
     private const string KeyHeader = "X-Api-Key";
 
-    // Names are looked up again after this, so that a platform that moved is found.
+    // DNS names are resolved again after this time, so that address changes are picked up.
     private static readonly TimeSpan _connectionLifetime = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Adds <see cref="RecommendationClient"/>, <see cref="IngestionClient"/>, <see cref="PlanningClient"/> and
-    /// <see cref="CustomerClient"/>, one of each for the whole process.
+    /// Registers <see cref="RecommendationClient"/>, <see cref="IngestionClient"/>, <see cref="PlanningClient"/> and
+    /// <see cref="CustomerClient"/> as singletons.
     /// </summary>
     /// <param name="services">The storefront's services.</param>
-    /// <param name="configure">Sets addresses and key, and what else is to differ.</param>
-    /// <exception cref="OptionsValidationException">At first use: a setting is out of range or missing.</exception>
+    /// <param name="configure">Sets the addresses, the API key and any other options.</param>
+    /// <exception cref="OptionsValidationException">
+    /// Thrown on first use if a setting is missing or out of range.
+    /// </exception>
     public static IServiceCollection AddEcomClient(
         this IServiceCollection services, Action<EcomClientOptions> configure)
     {
@@ -67,7 +69,7 @@ public static class EcomClientExtensions
             .AddResilienceHandler("patient", (pipeline, context) =>
                 BuildPatient(pipeline, SettingsOf(context.ServiceProvider)));
 
-        // Tries again by itself, and longer than a page may take: the answer says when.
+        // This client has its own retries, which follow Retry-After and may take longer than a page can wait.
         Add(services, EventClient, settings => settings.IngestionAddress, _ => TimeSpan.FromSeconds(30));
         services.AddSingleton(provider => new RecommendationClient(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(PageClient),
@@ -106,15 +108,15 @@ public static class EcomClientExtensions
         {
             var settings = SettingsOf(provider);
             var where = address(settings)
-                ?? throw new InvalidOperationException($"The address that {name} needs is not set.");
+                ?? throw new InvalidOperationException($"The address for {name} is not configured.");
             http.BaseAddress = new Uri(where.ToString().TrimEnd('/') + "/");
             http.DefaultRequestHeaders.Add(KeyHeader, settings.ApiKey);
 
-            // The pipeline ends attempts; this ends what they leave open.
+            // The pipeline times out each attempt; this timeout covers whatever the pipeline does not.
             http.Timeout = timeout(settings) + settings.AttemptTimeout;
         });
 
-        // The clients live as long as the process, so connections are what is renewed.
+        // The clients are singletons, so connections are recycled instead of handlers.
         return client
             .RedactLoggedHeaders([KeyHeader, "Authorization"])
             .UseSocketsHttpHandler((handler, _) => handler.PooledConnectionLifetime = _connectionLifetime)
@@ -142,7 +144,7 @@ public static class EcomClientExtensions
         };
     }
 
-    // Hiding a product twice is hiding it once, so writes are tried again like reads, unless marked.
+    // Writes are idempotent and are retried like reads, unless they are marked as send-once.
     private static void BuildPatient(
         ResiliencePipelineBuilder<HttpResponseMessage> pipeline, EcomClientOptions settings)
     {
@@ -151,7 +153,7 @@ public static class EcomClientExtensions
         pipeline.AddTimeout(settings.BackgroundTimeout / 2);
     }
 
-    // A service that says when to retry is not called before then.
+    // Responses with a Retry-After header are not retried here.
     private static void AddRetry(
         ResiliencePipelineBuilder<HttpResponseMessage> pipeline, int retries, TimeSpan delay)
     {

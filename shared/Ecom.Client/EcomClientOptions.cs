@@ -3,61 +3,70 @@ using System.ComponentModel.DataAnnotations;
 
 namespace Ecom.Client;
 
-/// <summary>Where the platform is, and how long a shop page waits for it.</summary>
-/// <remarks>A class without text form on purpose: the key must not end up in a log.</remarks>
+/// <summary>The platform's addresses, the API key, and the timeout, retry and fallback settings.</summary>
+/// <remarks>This class deliberately does not override ToString, to keep the API key out of logs.</remarks>
 public sealed class EcomClientOptions
 {
     /// <summary>Address of ingestion, for example "https://ingestion.shop.example". Needed to send events.</summary>
     public Uri? IngestionAddress { get; set; }
 
-    /// <summary>Address of the recommendation service. Needed to ask for recommendations.</summary>
+    /// <summary>The address of the recommendation service. Needed to request recommendations.</summary>
     public Uri? RecommendationAddress { get; set; }
 
     /// <summary>Address of the forecasting service. Needed for planning.</summary>
     public Uri? ForecastingAddress { get; set; }
 
-    /// <summary>Address of the profiling service. Needed to ask about customers.</summary>
+    /// <summary>The address of the profiling service. Needed to read customer data.</summary>
     public Uri? ProfilingAddress { get; set; }
 
     /// <summary>
-    /// Key of scope read (recommendations, forecasts, customers), ingest (events, feedback) and ops (planning).
+    /// The API key. It needs the read scope for recommendations, forecasts and customers, ingest for events and
+    /// feedback, and ops for planning.
     /// </summary>
     [Required]
     public string ApiKey { get; set; } = "";
 
-    /// <summary>How long one attempt of a question may take. Default 300 ms.</summary>
+    /// <summary>The timeout of one attempt of a recommendation request. The default is 300 ms.</summary>
     public TimeSpan AttemptTimeout { get; set; } = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>How long a question may take with all attempts; then the fallback answers. Default 700 ms.</summary>
+    /// <summary>
+    /// The timeout of a recommendation request including retries, after which the fallback is used. The default is 700
+    /// ms.
+    /// </summary>
     public TimeSpan TotalTimeout { get; set; } = TimeSpan.FromMilliseconds(700);
 
     /// <summary>
-    /// How long the first question of a process may take, if that is longer: it also waits for code to be compiled,
-    /// which takes seconds where processor time is short. Default 5 seconds.
+    /// The timeout of the first request of a process, if longer than the other timeouts. It allows for JIT compilation,
+    /// which can take seconds on a busy machine. The default is 5 seconds.
     /// </summary>
     public TimeSpan FirstTimeout { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Further attempts of a question after a failure that passes by itself (no connection, time-out, 408, 429, 5xx
-    /// without Retry-After), 0 to 5. Default 1.
+    /// The number of retries after a transient failure (no connection, timeout, 408, 429 or 5xx without Retry-After), 0
+    /// to 5. The default is 1.
     /// </summary>
     [Range(0, 5)]
     public int Retries { get; set; } = 1;
 
-    /// <summary>Wait before the second attempt; it doubles, and half of it is left to chance. Default 20 ms.</summary>
+    /// <summary>
+    /// The delay before the first retry. Later delays grow exponentially, with jitter. The default is 20 ms.
+    /// </summary>
     public TimeSpan RetryDelay { get; set; } = TimeSpan.FromMilliseconds(20);
 
     /// <summary>
-    /// Share of failed attempts within ten seconds, of at least ten, after which the platform is left alone for
-    /// <see cref="BreakDuration"/>. Default 0.5.
+    /// The ratio of failed attempts, out of at least ten within ten seconds, that opens the circuit breaker for
+    /// <see cref="BreakDuration"/>. The default is 0.5.
     /// </summary>
     [Range(0.01, 1)]
     public double FailureRatio { get; set; } = 0.5;
 
-    /// <summary>How long the platform is left alone once too many attempts failed. Default 5 seconds.</summary>
+    /// <summary>How long the circuit breaker stays open. The default is 5 seconds.</summary>
     public TimeSpan BreakDuration { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long feedback and explanations may take, with retries. Default 10 seconds.</summary>
+    /// <summary>
+    /// The timeout, including retries, of feedback, explanation, planning and customer requests. The default is 10
+    /// seconds.
+    /// </summary>
     public TimeSpan BackgroundTimeout { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Deprecated. Use <see cref="BackgroundTimeout"/>.</summary>
@@ -65,7 +74,7 @@ public sealed class EcomClientOptions
     public TimeSpan PatientTimeout { get => BackgroundTimeout; set => BackgroundTimeout = value; }
 
     /// <summary>
-    /// Answers kept in memory for the time when the platform is down, about 2 KB each. Default 2,048; 0 keeps none.
+    /// The number of responses cached as a fallback, about 2 KB each. The default is 2,048; 0 disables the cache.
     /// </summary>
     [Range(0, 1_000_000)]
     public int FallbackCacheSize { get; set; } = 2_048;
@@ -74,7 +83,7 @@ public sealed class EcomClientOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int RememberedAnswers { get => FallbackCacheSize; set => FallbackCacheSize = value; }
 
-    /// <summary>Age at which a remembered answer is no longer given. Default one hour.</summary>
+    /// <summary>How long a cached response can be used. The default is one hour.</summary>
     public TimeSpan FallbackCacheDuration { get; set; } = TimeSpan.FromHours(1);
 
     /// <summary>Deprecated. Use <see cref="FallbackCacheDuration"/>.</summary>
@@ -82,13 +91,13 @@ public sealed class EcomClientOptions
     public TimeSpan RememberedFor { get => FallbackCacheDuration; set => FallbackCacheDuration = value; }
 
     /// <summary>
-    /// Products for a storefront that starts while the platform is down and so remembers nothing. Default none.
+    /// The products to show when the platform is unavailable and nothing is cached. The default is none.
     /// </summary>
     public IReadOnlyList<string> FallbackProducts { get; set; } = [];
 
     /// <summary>
-    /// Whether a question gets an answer without products, rather than an exception, when the platform is down and
-    /// there is nothing else to answer with. Default false.
+    /// Whether to return an empty response instead of throwing when the platform is unavailable and there is no
+    /// fallback. The default is false.
     /// </summary>
     public bool ReturnEmptyWhenUnavailable { get; set; }
 

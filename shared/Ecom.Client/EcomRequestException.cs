@@ -3,27 +3,27 @@ using System.Text.Json;
 
 namespace Ecom.Client;
 
-/// <summary>The platform refused a whole request, or could not take it in all attempts.</summary>
+/// <summary>The exception that is thrown when the platform rejects a request or all attempts fail.</summary>
 public sealed class EcomRequestException : Exception
 {
     internal EcomRequestException(int status, string title, string? detail, Exception? cause = null)
         : base(detail is null ? title : $"{title}: {detail}", cause) => Status = status;
 
-    /// <summary>HTTP status; 0 if there was no answer.</summary>
+    /// <summary>The HTTP status code; 0 if there was no response.</summary>
     public int Status { get; }
 
-    /// <summary>What is wrong, by parameter or JSON path; empty unless the status is 400.</summary>
+    /// <summary>The validation errors by parameter or JSON path; empty unless the status is 400.</summary>
     public IReadOnlyDictionary<string, string[]> Errors { get; private init; } = new Dictionary<string, string[]>();
 
-    /// <summary>Whether the same request may succeed later: no answer, 408, 429 or 5xx.</summary>
+    /// <summary>Whether a retry may succeed: there was no response, or the status is 408, 429 or 5xx.</summary>
     public bool IsTransient => Status is 0 or 408 or 429 or >= 500;
 
-    /// <summary>What an error answer says.</summary>
+    /// <summary>Creates the exception from an error response.</summary>
     internal static async Task<EcomRequestException> OfAsync(
         HttpResponseMessage response, CancellationToken cancellation)
     {
         var status = (int)response.StatusCode;
-        var title = $"The platform answered {status}";
+        var title = $"The platform returned {status}";
         if (response.Content.Headers.ContentType?.MediaType != "application/problem+json")
         {
             return new EcomRequestException(status, title, null);
@@ -37,7 +37,7 @@ public sealed class EcomRequestException : Exception
         return new EcomRequestException(status, problem?.Title ?? title, detail) { Errors = errors };
     }
 
-    /// <summary>The time that an answer asks to wait, at most a longest one; null if it names none.</summary>
+    /// <summary>Returns the response's Retry-After delay, capped at a maximum; null if there is none.</summary>
     internal static TimeSpan? RetryAfter(HttpResponseMessage response, TimeProvider clock, TimeSpan longest)
     {
         var wait = response.Headers.RetryAfter switch

@@ -6,8 +6,8 @@ namespace Ecom.Client;
 /// Collects events in memory and sends them in batches in the background, so that a page never waits for the platform.
 /// </summary>
 /// <remarks>
-/// Events that are still here when the process dies are lost; send what must not be lost (orders, payments) with
-/// <see cref="IngestionClient.SendAsync"/>. Disposing sends what is left.
+/// Buffered events are lost if the process crashes, so send orders and payments with
+/// <see cref="IngestionClient.SendAsync"/>. Disposing the buffer sends the remaining events.
 /// </remarks>
 public sealed class EventBuffer : IAsyncDisposable
 {
@@ -21,12 +21,13 @@ public sealed class EventBuffer : IAsyncDisposable
 
     /// <summary>Starts sending.</summary>
     /// <param name="client">Sends the batches.</param>
-    /// <param name="batch">Events that are sent as soon as they are together, 1 to 500. Default 100.</param>
-    /// <param name="longestWait">How long an event waits for others. Default one second.</param>
-    /// <param name="capacity">Events held at most; <see cref="TryAdd"/> refuses more. Default 10,000.</param>
-    /// <param name="onVerdicts">Called with each batch that was sent.</param>
-    /// <param name="onFailure">Called with each batch that could not be sent in all attempts; its events are
-    /// dropped.</param>
+    /// <param name="batch">The batch size, 1 to 500. A full batch is sent immediately. The default is 100.</param>
+    /// <param name="longestWait">The maximum time to wait for a batch to fill. The default is one second.</param>
+    /// <param name="capacity">
+    /// The maximum number of buffered events; <see cref="TryAdd"/> rejects more. The default is 10,000.
+    /// </param>
+    /// <param name="onVerdicts">Called with the results of each batch that was sent.</param>
+    /// <param name="onFailure">Called with each batch for which all attempts failed. Its events are dropped.</param>
     public EventBuffer(
         IngestionClient client,
         int batch = 100,
@@ -46,11 +47,11 @@ public sealed class EventBuffer : IAsyncDisposable
         _sending = Task.Run(SendAsync);
     }
 
-    /// <summary>Takes an event at once.</summary>
-    /// <returns>False if the buffer is full or disposed: the event was not taken.</returns>
+    /// <summary>Adds an event without waiting.</summary>
+    /// <returns>False if the event was not added because the buffer is full or disposed.</returns>
     public bool TryAdd(ShopEvent shopEvent) => _waiting.Writer.TryWrite(shopEvent);
 
-    /// <summary>Sends what is left, then ends.</summary>
+    /// <summary>Sends the remaining events and stops.</summary>
     public async ValueTask DisposeAsync()
     {
         _waiting.Writer.TryComplete();

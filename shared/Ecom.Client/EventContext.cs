@@ -5,16 +5,16 @@ namespace Ecom.Client;
 /// <summary>Where an event came from.</summary>
 public sealed record EventContext
 {
-    /// <summary>The visitor's IP address; the platform keeps a keyed hash of it only.</summary>
+    /// <summary>The visitor's IP address. The platform stores only a keyed hash of it.</summary>
     public string? Ip { get; init; }
 
-    /// <summary>The visitor's user agent; marks robots.</summary>
+    /// <summary>The visitor's user agent, used to detect bots.</summary>
     public string? UserAgent { get; init; }
 
-    /// <summary>Session of the storefront.</summary>
+    /// <summary>The storefront's session id.</summary>
     public string? SessionId { get; init; }
 
-    /// <summary>Device of the storefront.</summary>
+    /// <summary>The visitor's device.</summary>
     public EventDevice? Device { get; init; }
 
     /// <summary>ISO 3166 country of the address, if the storefront or its proxy knows it.</summary>
@@ -26,7 +26,9 @@ public sealed record EventContext
     /// <summary>The page and its referrer.</summary>
     public EventPage? Page { get; init; }
 
-    /// <summary>Part of a history import: changes state, raises no alert and no webhook.</summary>
+    /// <summary>
+    /// Whether the event is part of a history import. Such events update state but trigger no alerts or webhooks.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Backfill { get; init; }
 }

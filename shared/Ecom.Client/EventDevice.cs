@@ -1,5 +1,5 @@
 namespace Ecom.Client;
 
 /// <summary>A device.</summary>
-/// <param name="Id">1–100 characters.</param>
+/// <param name="Id">The device id, 1–100 characters.</param>
 public sealed record EventDevice(string Id);

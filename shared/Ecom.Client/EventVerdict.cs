@@ -2,57 +2,57 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Client;
 
-/// <summary>What became of one event.</summary>
+/// <summary>The ingestion result of one event.</summary>
 public sealed record EventVerdict
 {
     /// <summary>The event's message id.</summary>
     public required string MessageId { get; init; }
 
     /// <summary>
-    /// Accepted and duplicate events are on the platform's disk; a rejected one is kept, to be corrected.
+    /// The outcome. Accepted and duplicate events are durably stored; rejected events are retained for correction.
     /// </summary>
     public required EventStatus Status { get; init; }
 
-    /// <summary>The platform's id: of the event, of the first one if this is a duplicate, of the rejection.</summary>
+    /// <summary>The platform's id of the event, of the original event for a duplicate, or of the rejection.</summary>
     public required Guid EventId { get; init; }
 
     /// <summary>Why it was rejected, for example "missing_user"; null if it was not.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>JSON path of the fault inside the event; null if it was not rejected.</summary>
+    /// <summary>The JSON path of the error in the event; null if it was not rejected.</summary>
     public string? Path { get; init; }
 
-    /// <summary>What helps to correct it; may be null.</summary>
+    /// <summary>Details that help to correct the event; may be null.</summary>
     public string? Detail { get; init; }
 
-    /// <summary>Lines of an order that were refused by themselves; empty for others.</summary>
+    /// <summary>The order lines that were rejected individually; empty for other events.</summary>
     public IReadOnlyList<RejectedLine> RejectedLines { get; init; } = [];
 
-    /// <summary>Known fields of an accepted event that could not be read and were left out; empty for others.</summary>
+    /// <summary>The known fields of an accepted event that were invalid and were ignored; otherwise empty.</summary>
     public IReadOnlyList<IgnoredField> Ignored { get; init; } = [];
 }
 
-/// <summary>The three ends of an event.</summary>
+/// <summary>The outcome of ingesting an event.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<EventStatus>))]
 public enum EventStatus
 {
-    /// <summary>Taken, and on disk.</summary>
+    /// <summary>The event was accepted and durably stored.</summary>
     Accepted,
 
-    /// <summary>Taken before under the same message, order or payment id.</summary>
+    /// <summary>An event with the same message, order or payment id was already accepted.</summary>
     Duplicate,
 
-    /// <summary>Refused; the reason says why.</summary>
+    /// <summary>The event was rejected; see the reason.</summary>
     Rejected,
 }
 
-/// <summary>A line that was refused.</summary>
+/// <summary>A rejected order line.</summary>
 /// <param name="Path">JSON path inside the event.</param>
 /// <param name="Reason">For example "price_not_positive".</param>
 public sealed record RejectedLine(string Path, string Reason);
 
-/// <summary>A known field that could not be read.</summary>
+/// <summary>A known field that was ignored because its value was invalid.</summary>
 /// <param name="Path">JSON path inside the event.</param>
 /// <param name="Reason">For example "country_unknown".</param>
-/// <param name="Detail">What helps to correct it; may be null.</param>
+/// <param name="Detail">Details that help to correct the field; may be null.</param>
 public sealed record IgnoredField(string Path, string Reason, string? Detail);

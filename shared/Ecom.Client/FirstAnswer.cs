@@ -1,16 +1,16 @@
 namespace Ecom.Client;
 
 /// <summary>
-/// Reads answers whole within their attempt, and knows when the first attempt of the process has ended: until then a
-/// question waits for code to be compiled rather than for the platform.
+/// Buffers each response within its attempt and tracks whether the process's first attempt has completed. Until then,
+/// requests are slowed by JIT compilation.
 /// </summary>
 internal sealed class FirstAnswer
 {
     private volatile bool _isOver;
 
-    /// <summary>How long something may take.</summary>
-    /// <param name="usual">What is set for it.</param>
-    /// <param name="first">What is set for the first answer.</param>
+    /// <summary>Returns the timeout that currently applies.</summary>
+    /// <param name="usual">The normal timeout.</param>
+    /// <param name="first">The timeout of the first request.</param>
     public TimeSpan Limit(TimeSpan usual, TimeSpan first) => _isOver || usual > first ? usual : first;
 
     public DelegatingHandler Watch() => new Watcher(this);

@@ -7,26 +7,27 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Client;
 
-/// <summary>Sends events and products to the platform. Safe for use by many threads.</summary>
+/// <summary>Sends events and products to the platform. This class is thread-safe.</summary>
 /// <remarks>
-/// What passes by itself (408, 429, 502, 503, 504, a broken connection, a time-out) is tried again, after the seconds
-/// of Retry-After
-/// where the platform states them, else with doubling waits; events carry their message ids, so that nothing counts
-/// twice. Give the HttpClient the address of ingestion and the header <c>X-Api-Key</c> with a key of scope ingest.
+/// Transient failures (408, 429, 502, 503, 504, connection errors and timeouts) are retried after the Retry-After
+/// delay, or otherwise with exponential backoff. Message ids make retries idempotent. Configure the HttpClient with the
+/// ingestion address and an <c>X-Api-Key</c> header with the ingest scope.
 /// </remarks>
 /// <param name="http">Client with base address and key.</param>
-/// <param name="attempts">Times to try a request, at least 1. Default 6: about half a minute.</param>
-/// <param name="clock">Clock of the waits; null is the system's.</param>
+/// <param name="attempts">
+/// The maximum number of attempts per request, at least 1. The default of 6 takes about half a minute.
+/// </param>
+/// <param name="clock">The clock for retry delays; null uses the system clock.</param>
 public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvider? clock = null)
 {
-    /// <summary>Most events, or products, that the platform takes in one request.</summary>
+    /// <summary>The maximum number of events or products in one request.</summary>
     public const int MaxBatchSize = 500;
 
     /// <summary>Deprecated. Use <see cref="MaxBatchSize"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public const int MostEvents = MaxBatchSize;
 
-    // The platform takes 1 MB; the rest is room for the envelope around the events.
+    // The platform accepts 1 MB; the difference leaves room for the JSON envelope.
     private const int MostBytes = 1_000_000;
 
     private static readonly TimeSpan _firstWait = TimeSpan.FromMilliseconds(500);
@@ -40,20 +41,23 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
     private readonly TimeProvider _clock = clock ?? TimeProvider.System;
 
     /// <summary>Sends one event of any type.</summary>
-    /// <exception cref="EcomRequestException">The request was refused or could not be sent.</exception>
+    /// <exception cref="EcomRequestException">The request was rejected or could not be sent.</exception>
     public async Task<EventVerdict> SendAsync(ShopEvent shopEvent, CancellationToken cancellation = default) =>
         (await SendBatchAsync([shopEvent], cancellation))[0];
 
-    /// <summary>Sends events, in as many requests as their number and size ask for, in order.</summary>
-    /// <returns>A verdict for each event, in order; also for rejected ones.</returns>
+    /// <summary>Sends events in order, split into as many requests as their number and size require.</summary>
+    /// <returns>One result per event, in order, including rejected events.</returns>
     /// <exception cref="EcomRequestException">
-    /// A request was refused or could not be sent; events of earlier requests are taken. Sending all again is safe.
+    /// A request was rejected or could not be sent. Events in earlier requests were processed; it is safe to send all
+    /// of them again.
     /// </exception>
     public Task<IReadOnlyList<EventVerdict>> SendBatchAsync(
         IReadOnlyCollection<ShopEvent> events, CancellationToken cancellation = default) =>
         SendManyAsync(HttpMethod.Post, "v1/batch", "batch", events, cancellation);
 
-    /// <summary>Sends products, in as many requests as needed; one that did not change is a duplicate.</summary>
+    /// <summary>
+    /// Sends products in as many requests as needed. An unchanged product is reported as a duplicate.
+    /// </summary>
     /// <inheritdoc cref="SendBatchAsync"/>
     public Task<IReadOnlyList<EventVerdict>> PutProductsAsync(
         IReadOnlyCollection<CatalogueProduct> products, CancellationToken cancellation = default) =>
@@ -126,7 +130,7 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
                 if (response.IsSuccessStatusCode)
                 {
                     return await response.Content.ReadFromJsonAsync<Answer>(_json, cancellation)
-                        ?? throw new EcomRequestException((int)response.StatusCode, "The answer is empty", null);
+                        ?? throw new EcomRequestException((int)response.StatusCode, "The response is empty", null);
                 }
 
                 if (attempt >= attempts || !PassesByItself(response.StatusCode))
@@ -138,7 +142,7 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
             }
             catch (Exception error) when (IsNoAnswer(error, cancellation) && attempt < attempts)
             {
-                // The platform may or may not have taken it, and the message ids make that no matter.
+                // The platform may have received the request, but message ids make the retry safe.
             }
             catch (Exception error) when (IsNoAnswer(error, cancellation))
             {
@@ -149,7 +153,7 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
         }
     }
 
-    // A time-out of the HttpClient shows as a cancellation that nobody asked for.
+    // An HttpClient timeout surfaces as a cancellation that the caller did not request.
     private static bool IsNoAnswer(Exception error, CancellationToken cancellation) =>
         error is HttpRequestException || (error is TaskCanceledException && !cancellation.IsCancellationRequested);
 
@@ -157,7 +161,7 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
         HttpStatusCode.TooManyRequests or HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable
         or HttpStatusCode.GatewayTimeout or HttpStatusCode.RequestTimeout;
 
-    // Up to a quarter is left to chance, so that clients which failed together do not come back together.
+    // Up to 25% jitter keeps clients that failed together from retrying together.
     private static TimeSpan GrowingWait(int attempt)
     {
         var whole = Math.Min(_firstWait.TotalMilliseconds * Math.Pow(2, attempt - 1), _longestWait.TotalMilliseconds);

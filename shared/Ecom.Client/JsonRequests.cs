@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Client;
 
-/// <summary>Questions and answers as JSON, for programs that can wait.</summary>
+/// <summary>Sends JSON requests for callers that are not latency-sensitive.</summary>
 internal sealed class JsonRequests(HttpClient http)
 {
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
@@ -13,15 +13,21 @@ internal sealed class JsonRequests(HttpClient http)
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    /// <summary>Marks a request that would count twice if it were sent again.</summary>
+    /// <summary>Marks a request that is not idempotent and must not be retried.</summary>
     public static HttpRequestOptionsKey<bool> Once { get; } = new("Ecom.Once");
 
-    /// <exception cref="EcomRequestException">Refused, unknown (404), or the platform is down.</exception>
+    /// <exception cref="EcomRequestException">
+    /// The request was rejected, the resource was not found (404) or the platform is unavailable.
+    /// </exception>
     public Task<T> SendAsync<T>(HttpMethod method, string path, object? body, CancellationToken cancellation) =>
         SendAsync<T>(method, path, body, once: false, cancellation);
 
-    /// <summary>Creates something, without retries: an attempt whose answer was lost may have succeeded.</summary>
-    /// <exception cref="EcomRequestException">Refused, unknown (404), or the platform is down.</exception>
+    /// <summary>
+    /// Sends a POST request without retries, because an attempt whose response was lost may have succeeded.
+    /// </summary>
+    /// <exception cref="EcomRequestException">
+    /// The request was rejected, the resource was not found (404) or the platform is unavailable.
+    /// </exception>
     public Task<T> PostOnceAsync<T>(string path, object body, CancellationToken cancellation) =>
         SendAsync<T>(HttpMethod.Post, path, body, once: true, cancellation);
 

@@ -4,7 +4,7 @@ namespace Ecom.Client;
 
 /// <summary>A line of an order.</summary>
 /// <param name="ProductId">The product.</param>
-/// <param name="Price">Price of one unit in major units; 0 for what is free.</param>
+/// <param name="Price">The unit price in major units; 0 for free items.</param>
 /// <param name="Quantity">Units, at least 1.</param>
 public sealed record OrderedProduct(
     [property: JsonPropertyName("product_id")] string ProductId,
@@ -15,11 +15,11 @@ public sealed record OrderedProduct(
     [JsonPropertyName("list_price")]
     public decimal? ListPrice { get; init; }
 
-    /// <summary>What one unit costs the shop; null if unknown.</summary>
+    /// <summary>The unit cost; null if unknown.</summary>
     [JsonPropertyName("cost")]
     public decimal? Cost { get; init; }
 
-    /// <summary>Code that lowered the price; null if none did.</summary>
+    /// <summary>The coupon code that was applied; null if there is none.</summary>
     [JsonPropertyName("coupon")]
     public string? Coupon { get; init; }
 }

@@ -1,28 +1,30 @@
 namespace Ecom.Client;
 
-/// <summary>Lower prices for some days: of products, of a category, or without both of the whole shop.</summary>
+/// <summary>
+/// A temporary discount on specific products, on a category or, if neither is set, on the whole shop.
+/// </summary>
 /// <param name="Discount">Share of the list price that is taken off: 0.2 is 20 %.</param>
 /// <param name="FirstDay">First day.</param>
-/// <param name="LastDay">Last day, which still counts.</param>
+/// <param name="LastDay">The last day, inclusive.</param>
 public sealed record PlannedPromotion(double Discount, DateOnly FirstDay, DateOnly LastDay)
 {
-    /// <summary>For people; null is the id.</summary>
+    /// <summary>The display name; null uses the id.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Covers the products in it and below it.</summary>
+    /// <summary>The category that the promotion applies to, including its subcategories.</summary>
     public string? Category { get; init; }
 
-    /// <summary>Covers these products.</summary>
+    /// <summary>The products that the promotion applies to.</summary>
     public IReadOnlyList<string>? Products { get; init; }
 }
 
-/// <summary>What may change in a question; all of it is optional.</summary>
+/// <summary>The changes to evaluate in a what-if request. All are optional.</summary>
 public sealed record PlanChange
 {
-    /// <summary>List price from tomorrow on, minor units of the base currency.</summary>
+    /// <summary>The list price from tomorrow, in minor units of the base currency.</summary>
     public long? Price { get; init; }
 
-    /// <summary>Share that a promotion takes off the price.</summary>
+    /// <summary>The promotion's discount, as a fraction of the price.</summary>
     public double? Discount { get; init; }
 
     /// <summary>First day of the promotion; null is tomorrow.</summary>
@@ -39,7 +41,7 @@ public sealed record PlanChange
 }
 
 /// <summary>Today's plan and the changed one.</summary>
-/// <param name="Today">The plan as it stands.</param>
+/// <param name="Today">The current plan.</param>
 /// <param name="Changed">The plan after the change.</param>
 public sealed record WhatIfAnswer(PlanOutcome Today, PlanOutcome Changed)
 {
@@ -49,31 +51,33 @@ public sealed record WhatIfAnswer(PlanOutcome Today, PlanOutcome Changed)
     /// <summary>First day that both plans cover.</summary>
     public DateOnly FirstDay { get; init; }
 
-    /// <summary>Last day, which still counts.</summary>
+    /// <summary>The last day, inclusive.</summary>
     public DateOnly LastDay { get; init; }
 
-    /// <summary>How demand follows price; null where prices changed too rarely to tell.</summary>
+    /// <summary>The price elasticity of demand; null if prices changed too rarely to estimate it.</summary>
     public PriceElasticity? Elasticity { get; init; }
 }
 
 /// <summary>By how many percent demand changes when the price rises by one percent.</summary>
-/// <param name="Expected">−2 sells 2 % less.</param>
+/// <param name="Expected">The estimate: −2 means that sales fall by 2%.</param>
 /// <param name="Low95">Lower end of the 95 % interval.</param>
 /// <param name="High95">Upper end of the 95 % interval.</param>
-/// <param name="OwnShare">Share of the estimate that rests on the product's own sales.</param>
+/// <param name="OwnShare">The share of the estimate that is based on the product's own sales.</param>
 public sealed record PriceElasticity(double Expected, double Low95, double High95, double OwnShare);
 
-/// <summary>What a plan comes to over the days of the forecast. Amounts are minor units of the base currency.</summary>
+/// <summary>
+/// The expected outcome of a plan over the forecast horizon. Amounts are in minor units of the base currency.
+/// </summary>
 /// <param name="Units">Expected units.</param>
 /// <param name="UnitsLow80">Lower end of the 80 % interval.</param>
 /// <param name="UnitsHigh80">Upper end of the 80 % interval.</param>
-/// <param name="Revenue">Null if the price is unknown.</param>
-/// <param name="Margin">Revenue less what the units cost the shop; null if that is unknown.</param>
+/// <param name="Revenue">The expected revenue; null if the price is unknown.</param>
+/// <param name="Margin">The revenue minus the cost of the units; null if the cost is unknown.</param>
 /// <param name="Order">Units to order now; null if the stock is unknown.</param>
 public sealed record PlanOutcome(
     double Units, double UnitsLow80, double UnitsHigh80, long? Revenue, long? Margin, int? Order)
 {
-    /// <summary>Stock at which an order is due.</summary>
+    /// <summary>The stock level at which an order is due.</summary>
     public double? ReorderPoint { get; init; }
 
     /// <summary>Lower end of the 95 % interval of the units.</summary>
@@ -82,8 +86,10 @@ public sealed record PlanOutcome(
     /// <summary>Upper end of the 95 % interval of the units.</summary>
     public double? UnitsHigh95 { get; init; }
 
-    /// <summary>Units that are lost before an order can come, which revenue and margin leave out; null if the
-    /// stock is unknown.</summary>
+    /// <summary>
+    /// The units of demand lost before an order can arrive, which revenue and margin exclude; null if the stock is
+    /// unknown.
+    /// </summary>
     public double? UnitsLost { get; init; }
 
     /// <summary>Lower end of the 80 % interval of the revenue.</summary>

@@ -6,41 +6,44 @@ using System.Text.Json;
 namespace Ecom.Client;
 
 /// <summary>
-/// Asks the platform what will sell and what to order, and tells it of orders and promotions. Safe for use by many
-/// threads.
+/// Reads forecasts and reorder proposals, and records purchase orders and promotions. This class is thread-safe.
 /// </summary>
-/// <param name="http">Base address, time-out, and a key of scope read, for what changes something of scope ops.</param>
-/// <exception cref="EcomRequestException">Of every method: refused, unknown (404), or the platform is down.</exception>
+/// <param name="http">
+/// A client with a base address, a timeout and an API key. Reads need the read scope and changes the ops scope.
+/// </param>
+/// <exception cref="EcomRequestException">
+/// Thrown by any method if the request is rejected, the resource is not found (404) or the platform is unavailable.
+/// </exception>
 public sealed partial class PlanningClient(HttpClient http)
 {
     private const int PageLength = 200;
 
     private readonly JsonRequests _requests = new(http);
 
-    /// <summary>What a product is expected to sell, day by day.</summary>
+    /// <summary>Gets a product's daily sales forecast.</summary>
     public Task<ProductForecast> GetForecastAsync(string productId, CancellationToken cancellation = default) =>
         _requests.SendAsync<ProductForecast>(HttpMethod.Get, Path(productId, "forecast"), null, cancellation);
 
-    /// <summary>Orders that are due now, page after page.</summary>
-    /// <param name="supplier">Only of products bought from it; null for all.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <summary>Lists the reorder proposals that are due now.</summary>
+    /// <param name="supplier">The supplier to filter by; null for all.</param>
+    /// <param name="cancellation">Cancels the request.</param>
     public IAsyncEnumerable<ReorderProposal> GetDueOrdersAsync(
         string? supplier = null, CancellationToken cancellation = default) =>
         ReadPagesAsync<ReorderProposal>(
             "v1/reorder-proposals", [("state", "open"), ("supplier", supplier)], cancellation);
 
-    /// <summary>Reports that an order was placed; it counts as stock until it has come.</summary>
+    /// <summary>Accepts a reorder proposal. Its units count as on order until they arrive.</summary>
     /// <param name="proposalId">The proposal.</param>
-    /// <param name="quantity">Units that were ordered; null is what was proposed.</param>
-    /// <param name="expectedAt">When they come; null is the end of the lead time.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <param name="quantity">The units ordered; null uses the proposed quantity.</param>
+    /// <param name="expectedAt">The expected delivery time; null means the end of the lead time.</param>
+    /// <param name="cancellation">Cancels the request.</param>
     public Task<ReorderProposal> AcceptAsync(
         Guid proposalId, int? quantity = null, DateTimeOffset? expectedAt = null,
         CancellationToken cancellation = default) =>
         _requests.SendAsync<ReorderProposal>(
             HttpMethod.Post, $"v1/reorder-proposals/{proposalId}/accept", new { quantity, expectedAt }, cancellation);
 
-    /// <summary>Enters a promotion, past or planned, in place of the one that had this id.</summary>
+    /// <summary>Creates or replaces a past or planned promotion.</summary>
     public Task SetPromotionAsync(
         string promotionId, PlannedPromotion promotion, CancellationToken cancellation = default) =>
         _requests.SendAsync<JsonElement>(
@@ -52,12 +55,12 @@ public sealed partial class PlanningClient(HttpClient http)
         string promotionId, PlannedPromotion promotion, CancellationToken cancellation = default) =>
         SetPromotionAsync(promotionId, promotion, cancellation);
 
-    /// <summary>What another price, a promotion, stock or lead time would do. Changes nothing.</summary>
+    /// <summary>Evaluates a different price, promotion, stock level or lead time without changing anything.</summary>
     public Task<WhatIfAnswer> AskWhatIfAsync(
         string productId, PlanChange change, CancellationToken cancellation = default) =>
         _requests.SendAsync<WhatIfAnswer>(HttpMethod.Post, Path(productId, "what-if"), change, cancellation);
 
-    /// <summary>Adds an event, past or planned, in place of the one that had this id.</summary>
+    /// <summary>Creates or replaces a past or planned calendar event.</summary>
     public Task<CalendarEvent> SetEventAsync(
         string eventId, PlannedEvent planned, CancellationToken cancellation = default) =>
         _requests.SendAsync<CalendarEvent>(
@@ -69,25 +72,27 @@ public sealed partial class PlanningClient(HttpClient http)
         string eventId, PlannedEvent planned, CancellationToken cancellation = default) =>
         SetEventAsync(eventId, planned, cancellation);
 
-    /// <summary>Events by their first day, page after page.</summary>
-    /// <param name="from">Leaves out those that ended before; null for all.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <summary>Lists calendar events, ordered by their first day.</summary>
+    /// <param name="from">Excludes events that ended before this day; null for all.</param>
+    /// <param name="cancellation">Cancels the request.</param>
     public IAsyncEnumerable<CalendarEvent> GetEventsAsync(
         DateOnly? from = null, CancellationToken cancellation = default) =>
         ReadPagesAsync<CalendarEvent>("v1/events", [("from", from)], cancellation);
 
-    /// <summary>Plans a list price, in place of the one that was planned from the same day on.</summary>
+    /// <summary>Schedules a list price, replacing any price that starts on the same day.</summary>
     public Task PlanPriceAsync(string productId, PlannedPrice price, CancellationToken cancellation = default) =>
         _requests.SendAsync<JsonElement>(
             HttpMethod.Put, Path(productId, $"prices/{Text(price.FirstDay)}"), new { price.Price }, cancellation);
 
-    /// <summary>List prices that are planned for a product, by their first day.</summary>
+    /// <summary>Gets a product's scheduled list prices, ordered by their first day.</summary>
     public async Task<IReadOnlyList<PlannedPrice>> GetPlannedPricesAsync(
         string productId, CancellationToken cancellation = default) =>
         (await _requests.SendAsync<Prices>(HttpMethod.Get, Path(productId, "prices?days=1"), null, cancellation))
             .Planned;
 
-    /// <summary>The list price with the greatest expected margin; refused (422) where it cannot be known.</summary>
+    /// <summary>
+    /// Gets the list price with the highest expected margin. Fails with 422 if it cannot be estimated.
+    /// </summary>
     public Task<BestPriceAnswer> GetBestPriceAsync(
         string productId, PriceLimits? limits = null, CancellationToken cancellation = default)
     {
@@ -101,21 +106,23 @@ public sealed partial class PlanningClient(HttpClient http)
             HttpMethod.Get, Path(productId, $"best-price?{query}"), null, cancellation);
     }
 
-    /// <summary>Corrects the forecast of some days; refused if one of them is corrected already.</summary>
-    /// <remarks>Sent once. If there is no answer, look at the product's corrections.</remarks>
+    /// <summary>Corrects the forecast for a range of days. Fails if any of them already has a correction.</summary>
+    /// <remarks>This request is not retried. If there is no response, check the product's corrections.</remarks>
     public Task<ForecastCorrection> CorrectAsync(
         string productId, NewCorrection correction, CancellationToken cancellation = default) =>
         _requests.PostOnceAsync<ForecastCorrection>(Path(productId, "corrections"), correction, cancellation);
 
-    /// <summary>Corrections of a product, or without one of all products, newest first, page after page.</summary>
+    /// <summary>Lists the corrections of one product, or of all products if none is given, newest first.</summary>
     public IAsyncEnumerable<ForecastCorrection> GetCorrectionsAsync(
         string? productId = null, CancellationToken cancellation = default) =>
         ReadPagesAsync<ForecastCorrection>("v1/corrections", [("productId", productId)], cancellation);
 
-    /// <summary>How earlier forecasts turned out, page after page.</summary>
-    /// <param name="by">shop, category, method, product, day or horizon (weeks ahead, without intervals).</param>
-    /// <param name="days">Forecasts of so many last days count.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <summary>Lists the accuracy of earlier forecasts.</summary>
+    /// <param name="by">
+    /// The grouping: shop, category, method, product, day or horizon (weeks ahead, without intervals).
+    /// </param>
+    /// <param name="days">The number of past days whose forecasts are included.</param>
+    /// <param name="cancellation">Cancels the request.</param>
     public IAsyncEnumerable<ForecastAccuracy> GetAccuracyAsync(
         string by = "shop", int days = 90, CancellationToken cancellation = default) =>
         ReadPagesAsync<ForecastAccuracy>("v1/accuracy", [("by", by), ("days", days)], cancellation);

@@ -5,62 +5,67 @@ namespace Ecom.Client;
 /// <summary>Days on which the shop sells more or less than usual.</summary>
 /// <param name="Kind">holiday, closed or other.</param>
 /// <param name="FirstDay">First day.</param>
-/// <param name="LastDay">Last day, which still counts.</param>
+/// <param name="LastDay">The last day, inclusive.</param>
 public sealed record PlannedEvent(string Kind, DateOnly FirstDay, DateOnly LastDay)
 {
-    /// <summary>The same each year: past events of this name show what it does. Null is the id.</summary>
+    /// <summary>
+    /// The name. Use the same one each year, because the effect is learned from past events with that name. Null uses
+    /// the id.
+    /// </summary>
     public string? Name { get; init; }
 
-    /// <summary>Concerns the products in it and below it; null for all.</summary>
+    /// <summary>The category that the event affects, including its subcategories; null for all products.</summary>
     public string? Category { get; init; }
 }
 
-/// <summary>An event that the platform knows.</summary>
-/// <param name="EventId">To replace it by.</param>
-/// <param name="Name">The same each year.</param>
+/// <summary>A stored calendar event.</summary>
+/// <param name="EventId">The id, used to replace the event.</param>
+/// <param name="Name">The name, which is the same each year.</param>
 /// <param name="Kind">holiday, closed or other.</param>
-/// <param name="Category">Concerns the products in it and below it; null for all.</param>
+/// <param name="Category">
+/// The category that the event affects, including its subcategories; null for all products.
+/// </param>
 /// <param name="FirstDay">First day.</param>
-/// <param name="LastDay">Last day, which still counts.</param>
+/// <param name="LastDay">The last day, inclusive.</param>
 public sealed record CalendarEvent(
     string EventId, string Name, string Kind, string? Category, DateOnly FirstDay, DateOnly LastDay);
 
-/// <summary>A list price from a coming day on.</summary>
-/// <param name="FirstDay">That day.</param>
-/// <param name="Price">Minor units of the base currency.</param>
+/// <summary>A list price that applies from a future day.</summary>
+/// <param name="FirstDay">The first day on which the price applies.</param>
+/// <param name="Price">The price, in minor units of the base currency.</param>
 public sealed record PlannedPrice(DateOnly FirstDay, long Price);
 
-/// <summary>What a best price must keep to; all of it is optional.</summary>
+/// <summary>Constraints on the best price. All are optional.</summary>
 public sealed record PriceLimits
 {
-    /// <summary>Share by which it may differ from today's; null is 0.2.</summary>
+    /// <summary>The maximum change from the current price, as a fraction; null means 0.2.</summary>
     public double? MaxChange { get; init; }
 
     /// <summary>Deprecated. Use <see cref="MaxChange"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public double? MostChange { get => MaxChange; init => MaxChange = value; }
 
-    /// <summary>Share of the price that must be left after what the unit costs.</summary>
+    /// <summary>The minimum margin, as a fraction of the price.</summary>
     public double? MinMargin { get; init; }
 
     /// <summary>Deprecated. Use <see cref="MinMargin"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public double? LeastMargin { get => MinMargin; init => MinMargin = value; }
 
-    /// <summary>Units that may be sold over the days of the forecast.</summary>
+    /// <summary>The maximum number of units to sell over the forecast horizon.</summary>
     public int? MaxUnits { get; init; }
 
     /// <summary>Deprecated. Use <see cref="MaxUnits"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int? MostUnits { get => MaxUnits; init => MaxUnits = value; }
 
-    /// <summary>Prices are multiples of it, minor units.</summary>
+    /// <summary>The price increment, in minor units. Prices are multiples of it.</summary>
     public long? Step { get; init; }
 }
 
-/// <summary>More or less demand than the forecast knows of, on some days.</summary>
-/// <param name="Factor">1.5 is 50 % more, 0 is none.</param>
+/// <summary>A manual adjustment of the forecast for a range of days.</summary>
+/// <param name="Factor">The demand multiplier: 1.5 means 50% more and 0 means no demand.</param>
 /// <param name="FirstDay">First day.</param>
-/// <param name="LastDay">Last day, which still counts.</param>
-/// <param name="Reason">Why, for whoever reads it later.</param>
+/// <param name="LastDay">The last day, inclusive.</param>
+/// <param name="Reason">The reason for the correction.</param>
 public sealed record NewCorrection(double Factor, DateOnly FirstDay, DateOnly LastDay, string Reason);

@@ -1,13 +1,13 @@
 namespace Ecom.Client;
 
-/// <summary>What a product is expected to sell.</summary>
+/// <summary>A product's sales forecast.</summary>
 /// <param name="ProductId">The product.</param>
-/// <param name="Method">How it was forecast.</param>
-/// <param name="Origin">Last day of sales that it knows.</param>
+/// <param name="Method">The forecasting method.</param>
+/// <param name="Origin">The last day of sales that the forecast is based on.</param>
 /// <param name="Next28Days">Expected units of the next 28 days.</param>
-/// <param name="ReorderPoint">Stock at which an order is due.</param>
-/// <param name="OrderUpTo">Stock that an order should lead to.</param>
-/// <param name="Days">Day by day.</param>
+/// <param name="ReorderPoint">The stock level at which an order is due.</param>
+/// <param name="OrderUpTo">The target stock level after an order.</param>
+/// <param name="Days">The daily forecasts.</param>
 public sealed record ProductForecast(
     string ProductId,
     string Method,
@@ -17,46 +17,53 @@ public sealed record ProductForecast(
     double OrderUpTo,
     IReadOnlyList<ForecastDay> Days)
 {
-    /// <summary>Null if the catalogue does not know the product.</summary>
+    /// <summary>The product name; null if it is not in the catalogue.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Null if unknown.</summary>
+    /// <summary>The product's category; null if unknown.</summary>
     public string? Category { get; init; }
 
-    /// <summary>The method that a planner has fixed; null if back-tests choose.</summary>
+    /// <summary>The method that a planner has pinned; null if back-tests select it.</summary>
     public string? FixedMethod { get; init; }
 
-    /// <summary>Units sold so far on the day after the origin; null unless they raised it or are its first.</summary>
+    /// <summary>
+    /// The units sold so far on the day after the origin; null unless they raised the forecast or are the product's
+    /// first sales.
+    /// </summary>
     public int? UnitsToday { get; init; }
 
     /// <summary>When it was made.</summary>
     public DateTimeOffset ForecastedAt { get; init; }
 
-    /// <summary>Days of sales that it rests on.</summary>
+    /// <summary>The number of days of sales that the forecast is based on.</summary>
     public int HistoryDays { get; init; }
 
-    /// <summary>Intervals of the next 28 days together; null in a forecast from before they were kept.</summary>
+    /// <summary>The prediction intervals of the 28-day total; null for forecasts stored by older versions.</summary>
     public ForecastIntervals? Next28DaysIntervals { get; init; }
 
-    /// <summary>Coming days on which a promotion is planned.</summary>
+    /// <summary>The number of upcoming days with a planned promotion.</summary>
     public int PromotedDays { get; init; }
 
-    /// <summary>Coming days with a promotion or a planned price that the forecast cannot count with.</summary>
+    /// <summary>
+    /// The number of upcoming days with a promotion or planned price whose effect cannot be estimated.
+    /// </summary>
     public int DaysOfUnknownEffect { get; init; }
 
-    /// <summary>Says so in words, and if the fixed method could not be used; null if neither holds.</summary>
+    /// <summary>
+    /// A warning that an effect is unknown or that the pinned method could not be used; otherwise null.
+    /// </summary>
     public string? Warning { get; init; }
 
-    /// <summary>Units of unusually large orders that the forecast leaves out; null without any.</summary>
+    /// <summary>The units in unusually large orders that the forecast excludes; null if there are none.</summary>
     public int? UnitsSetAside { get; init; }
 
-    /// <summary>The ten largest of these orders, the largest first; null without any.</summary>
+    /// <summary>The ten largest excluded orders, largest first; null if there are none.</summary>
     public IReadOnlyList<OneOffOrder>? OrdersSetAside { get; init; }
 
-    /// <summary>How the method did on the product's past.</summary>
+    /// <summary>The back-test of the selected method.</summary>
     public ForecastBacktest? Backtest { get; init; }
 
-    /// <summary>How the methods did that lost.</summary>
+    /// <summary>The back-tests of the methods that were not selected.</summary>
     public IReadOnlyList<ForecastBacktest> OtherBacktests { get; init; } = [];
 
     /// <summary>The part of the reorder point that guards against errors and late deliveries.</summary>
@@ -80,20 +87,22 @@ public sealed record ForecastDay(
 /// <param name="High95">Upper end of the 95 % interval.</param>
 public sealed record ForecastIntervals(double Low80, double High80, double Low95, double High95);
 
-/// <summary>An unusually large order that a forecast leaves out.</summary>
-/// <param name="OrderId">The shop's number of it; forecasting knows no customers.</param>
+/// <summary>An unusually large order that is excluded from a forecast.</summary>
+/// <param name="OrderId">The shop's order id. The forecasting service stores no customer data.</param>
 /// <param name="Day">When it was placed.</param>
-/// <param name="Units">Its units of the product.</param>
+/// <param name="Units">The units of the product in the order.</param>
 public sealed record OneOffOrder(string OrderId, DateOnly Day, int Units);
 
-/// <summary>How a method did on a product's past. Shares are fractions; null is too little to tell.</summary>
+/// <summary>
+/// A method's accuracy on a product's past sales. Shares are fractions; null means insufficient data.
+/// </summary>
 /// <param name="Method">The method.</param>
-/// <param name="Origins">Days that it forecast from.</param>
-/// <param name="Rmse">Root of the mean squared error of a day.</param>
-/// <param name="Mase">Mean absolute error over that of repeating the week before.</param>
-/// <param name="Rmsse">The same with squared errors.</param>
-/// <param name="Wape">Sum of the absolute errors over what was sold.</param>
-/// <param name="Bias">Above 0: too much was expected.</param>
+/// <param name="Origins">The number of forecast origins that were tested.</param>
+/// <param name="Rmse">The root mean squared error per day.</param>
+/// <param name="Mase">The mean absolute error, scaled by that of repeating the previous week.</param>
+/// <param name="Rmsse">The root mean squared error, scaled by that of repeating the previous week.</param>
+/// <param name="Wape">The sum of absolute errors divided by the units sold.</param>
+/// <param name="Bias">The bias; positive if the forecasts were too high.</param>
 /// <param name="Coverage80">Share of days within the 80 % interval.</param>
 /// <param name="Coverage95">Share of days within the 95 % interval.</param>
 public sealed record ForecastBacktest(

@@ -6,14 +6,18 @@ using Polly;
 
 namespace Ecom.Client;
 
-/// <summary>Asks the platform what to show. Safe for use by many threads; keep one for the whole process.</summary>
+/// <summary>Requests recommendations. This class is thread-safe; use one instance per process.</summary>
 /// <remarks>
-/// <para>A shop page does not wait: time-outs, one retry and a circuit breaker come with
-/// <see cref="EcomClientExtensions.AddEcomClient"/>. When the platform is down, hangs or is overloaded, the answer
-/// comes
-/// from this client's memory and says so (<see cref="Recommendations.Origin"/>): what was answered to the same question
-/// before, else what was recommended most often lately, else the products that the storefront configured.</para>
-/// <para>After 429 or 503 with Retry-After the platform is not asked before that time is over, at most a minute.</para>
+/// <para>
+/// <see cref="EcomClientExtensions.AddEcomClient"/> adds timeouts, one retry and a circuit breaker, so that pages stay
+/// fast. When the platform is unavailable, slow or overloaded, the client returns a fallback and reports it in
+/// <see cref="Recommendations.Origin"/>. It tries the last response to the same request, then the products recommended
+/// most often recently, then the configured fallback products.
+/// </para>
+/// <para>
+/// After a 429 or 503 response with Retry-After, the client does not request recommendations for that time, up to one
+/// minute.
+/// </para>
 /// </remarks>
 public sealed class RecommendationClient
 {
@@ -25,11 +29,15 @@ public sealed class RecommendationClient
     private readonly TimeProvider _clock;
     private long _pausedUntil = long.MinValue;
 
-    /// <summary>A client over HttpClients of your own, without retries.</summary>
-    /// <param name="pages">Asks for recommendations: base address, time-out, key of scope read.</param>
-    /// <param name="patient">Feedback (scope ingest) and explanations; null uses the first.</param>
-    /// <param name="settings">What is remembered; null for defaults.</param>
-    /// <param name="clock">Null is the system's.</param>
+    /// <summary>Creates a client that uses your own HttpClients, without retries.</summary>
+    /// <param name="pages">
+    /// The client for recommendations, with a base address, a timeout and an API key with the read scope.
+    /// </param>
+    /// <param name="patient">
+    /// The client for feedback (ingest scope) and explanations; null uses the first client.
+    /// </param>
+    /// <param name="settings">The fallback settings; null uses the defaults.</param>
+    /// <param name="clock">The clock; null uses the system clock.</param>
     public RecommendationClient(
         HttpClient pages, HttpClient? patient = null, EcomClientOptions? settings = null, TimeProvider? clock = null)
     {
@@ -40,9 +48,9 @@ public sealed class RecommendationClient
         _memory = new AnswerMemory(settings ?? new EcomClientOptions(), _clock);
     }
 
-    /// <summary>The products for a placement and a visitor, best first.</summary>
-    /// <param name="question">What is to be filled, for whom.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <summary>Gets the products for a placement and a visitor, best first.</summary>
+    /// <param name="question">The placement, the visitor and any filters.</param>
+    /// <param name="cancellation">Cancels the request.</param>
     /// <returns>Not empty while the shop has products on sale, unless a strict filter leaves none, or
     /// <see cref="Recommendations.Origin"/> is <see cref="AnswerOrigin.Nobody"/>.</returns>
     /// <exception cref="EcomRequestException">
@@ -77,9 +85,13 @@ public sealed class RecommendationClient
         return _memory.Recall(path, question) ?? throw failure;
     }
 
-    /// <summary>Page after page, without repetition, until there is no more or the platform goes away.</summary>
-    /// <param name="question">The first page; <see cref="RecommendationQuestion.Count"/> is the length of each.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <summary>
+    /// Gets successive pages without duplicates, until there are no more or the platform becomes unavailable.
+    /// </summary>
+    /// <param name="question">
+    /// The request for the first page. <see cref="RecommendationQuestion.Count"/> is the page size.
+    /// </param>
+    /// <param name="cancellation">Cancels the request.</param>
     /// <exception cref="EcomRequestException">As <see cref="GetAsync"/>, for the first page.</exception>
     public async IAsyncEnumerable<Recommendations> GetPagesAsync(
         RecommendationQuestion question, [EnumeratorCancellation] CancellationToken cancellation = default)
@@ -91,7 +103,7 @@ public sealed class RecommendationClient
         {
             page = await GetAsync(question with { Cursor = next }, cancellation);
 
-            // What memory holds may have stood on an earlier page.
+            // A fallback response may repeat products from earlier pages.
             if (page.Items.Count == 0 || page.Origin != AnswerOrigin.Platform)
             {
                 yield break;
@@ -102,9 +114,9 @@ public sealed class RecommendationClient
     }
 
     /// <summary>Hides a product from a visitor, or shows it again.</summary>
-    /// <param name="feedback">Who and what. Saying it twice is saying it once, so it is tried again.</param>
-    /// <param name="cancellation">Stops waiting.</param>
-    /// <exception cref="EcomRequestException">It was refused or could not be said.</exception>
+    /// <param name="feedback">The visitor and the product. Feedback is idempotent, so it is retried.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    /// <exception cref="EcomRequestException">The request was rejected or could not be sent.</exception>
     public async Task SendFeedbackAsync(RecommendationFeedback feedback, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(feedback);
@@ -114,11 +126,13 @@ public sealed class RecommendationClient
         using var answer = await SendAsync(_patient, request, cancellation);
     }
 
-    /// <summary>What each stage of an answer says of one product: why it is there, or why it is not.</summary>
-    /// <param name="question">The answer in question.</param>
-    /// <param name="productId">The product in question.</param>
-    /// <param name="cancellation">Stops waiting.</param>
-    /// <exception cref="EcomRequestException">Refused, unknown product (404), or the platform is down.</exception>
+    /// <summary>Explains why a product is or is not recommended, stage by stage.</summary>
+    /// <param name="question">The recommendation request to explain.</param>
+    /// <param name="productId">The product to explain.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    /// <exception cref="EcomRequestException">
+    /// The request was rejected, the product is unknown (404) or the platform is unavailable.
+    /// </exception>
     public Task<RecommendationExplanation> ExplainAsync(
         RecommendationQuestion question, string productId, CancellationToken cancellation = default)
     {
@@ -133,11 +147,11 @@ public sealed class RecommendationClient
         try
         {
             return await response.Content.ReadFromJsonAsync<T>(JsonSerializerOptions.Web, cancellation)
-                ?? throw new EcomRequestException(0, "The platform gave an empty answer", null);
+                ?? throw new EcomRequestException(0, "The response is empty", null);
         }
         catch (JsonException strange)
         {
-            throw new EcomRequestException(0, "The platform's answer has an unexpected form", strange.Message, strange);
+            throw new EcomRequestException(0, "The response has an unexpected format", strange.Message, strange);
         }
     }
 

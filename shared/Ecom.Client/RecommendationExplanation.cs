@@ -1,15 +1,15 @@
 namespace Ecom.Client;
 
-/// <summary>Where a product stands in an answer, and why not.</summary>
+/// <summary>A product's position in a response, or the reason why it is not shown.</summary>
 public sealed record RecommendationExplanation
 {
-    /// <summary>The product in question.</summary>
+    /// <summary>The product that is explained.</summary>
     public required string ProductId { get; init; }
 
-    /// <summary>Segment that the visitor is in; null if unknown, or if nothing is popular in it.</summary>
+    /// <summary>The visitor's segment, or null if it is unknown or has no popular products.</summary>
     public string? Segment { get; init; }
 
-    /// <summary>Position in the answer, from 1; null if it is not shown.</summary>
+    /// <summary>The position in the response, starting at 1; null if the product is not shown.</summary>
     public int? Position { get; init; }
 
     /// <summary>
@@ -17,37 +17,41 @@ public sealed record RecommendationExplanation
     /// </summary>
     public string? NotShownBecause { get; init; }
 
-    /// <summary>What keeps it out whatever its lists say, for example bought; null if nothing does.</summary>
+    /// <summary>
+    /// The exclusion that applies regardless of the lists, for example bought; null if there is none.
+    /// </summary>
     public string? Exclusion { get; init; }
 
-    /// <summary>Lists of the placement that hold it.</summary>
+    /// <summary>The placement's candidate lists that contain the product.</summary>
     public required IReadOnlyList<ListWithProduct> Lists { get; init; }
 
-    /// <summary>The model served; null before a first one.</summary>
+    /// <summary>The version of the served model; null if there is none yet.</summary>
     public int? ModelVersion { get; init; }
 
-    /// <summary>Parts of the question that change nothing, such as "category=Kitchn", which no product has.</summary>
+    /// <summary>
+    /// The parts of the request that have no effect, such as "category=Kitchn" if no product has that category.
+    /// </summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 
-    /// <summary>Whether only what is remembered of the visitor counts.</summary>
+    /// <summary>Whether the explanation is based only on cached visitor data.</summary>
     public required bool Degraded { get; init; }
 }
 
-/// <summary>A list that holds the product.</summary>
+/// <summary>A candidate list that contains the product.</summary>
 public sealed record ListWithProduct
 {
     /// <summary>The list, for example personal.</summary>
     public required string List { get; init; }
 
-    /// <summary>Place in the list, from 1.</summary>
+    /// <summary>The product's rank in the list, starting at 1.</summary>
     public required int Rank { get; init; }
 
-    /// <summary>Products of the list.</summary>
+    /// <summary>The number of products in the list.</summary>
     public required int Length { get; init; }
 
-    /// <summary>Comparable within the list only; null where it has none.</summary>
+    /// <summary>The score, comparable only within the list; null if the list has no scores.</summary>
     public float? Score { get; init; }
 
-    /// <summary>The reason that an answer would give.</summary>
+    /// <summary>The reason that a response would show.</summary>
     public required RecommendationReason Reason { get; init; }
 }

@@ -1,9 +1,9 @@
 namespace Ecom.Client;
 
-/// <summary>A visitor is not interested in a product.</summary>
+/// <summary>Feedback that a visitor is not interested in a product.</summary>
 public sealed record RecommendationFeedback
 {
-    /// <summary>Known customer; else the browser must be named.</summary>
+    /// <summary>The customer id. If it is null, the anonymous id is required.</summary>
     public string? CustomerId { get; init; }
 
     /// <summary>Id of the browser.</summary>
@@ -12,6 +12,6 @@ public sealed record RecommendationFeedback
     /// <summary>The product, 1–100 characters.</summary>
     public required string ProductId { get; init; }
 
-    /// <summary>True takes it back. Default false.</summary>
+    /// <summary>Whether to withdraw earlier feedback. The default is false.</summary>
     public bool Undo { get; init; }
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Ecom.Client;
 
-/// <summary>A question for recommendations.</summary>
+/// <summary>A request for recommendations.</summary>
 public sealed record RecommendationQuestion
 {
     /// <summary>
@@ -23,45 +23,53 @@ public sealed record RecommendationQuestion
     /// <summary>Products in the cart, at most 50, for placement cart.</summary>
     public IReadOnlyList<string> Cart { get; init; } = [];
 
-    /// <summary>Products wanted, 1 to 50; null is the placement's number.</summary>
+    /// <summary>The number of products, 1 to 50; null uses the placement's default.</summary>
     public int? Count { get; init; }
 
-    /// <summary>Only these categories, at most 50; a category holds those below it.</summary>
+    /// <summary>Up to 50 categories to filter by. A category includes its subcategories.</summary>
     public IReadOnlyList<string> Categories { get; init; } = [];
 
-    /// <summary>Only these brands, at most 50.</summary>
+    /// <summary>Up to 50 brands to filter by.</summary>
     public IReadOnlyList<string> Brands { get; init; } = [];
 
-    /// <summary>Only with these attributes, as "name:value", at most 50; of one name one value is enough.</summary>
+    /// <summary>
+    /// Up to 50 attributes to filter by, as "name:value". For values with the same name, one match is enough.
+    /// </summary>
     public IReadOnlyList<string> Attributes { get; init; } = [];
 
     /// <summary>Lowest price, in minor units of the base currency.</summary>
     public long? PriceMin { get; init; }
 
-    /// <summary>Highest price, in minor units of the base currency.</summary>
+    /// <summary>The maximum price, in minor units of the base currency.</summary>
     public long? PriceMax { get; init; }
 
-    /// <summary>Products never to answer, at most 50.</summary>
+    /// <summary>Up to 50 products to exclude.</summary>
     public IReadOnlyList<string> Exclude { get; init; } = [];
 
     /// <summary>
-    /// True: a filter that too few products fit gives a short answer; false: others follow; null: as the placement.
+    /// Whether to return fewer products when too few match the filter, instead of adding others; null uses the
+    /// placement's setting.
     /// </summary>
     public bool? Strict { get; init; }
 
-    /// <summary>True: no visitor will see the answer, and no measurement counts it.</summary>
+    /// <summary>Whether this is a preview that no visitor will see. Previews are excluded from measurements.</summary>
     public bool IsPreview { get; init; }
 
-    /// <summary><see cref="Recommendations.Next"/> of an earlier answer; its pages are not repeated.</summary>
+    /// <summary>
+    /// The <see cref="Recommendations.Next"/> value of an earlier response. Products from earlier pages are not
+    /// repeated.
+    /// </summary>
     public string? Cursor { get; init; }
 
     internal bool HasFilter =>
         Categories.Count + Brands.Count + Attributes.Count > 0 || PriceMin is not null || PriceMax is not null;
 
-    /// <summary>Path and query, the same for the same question.</summary>
+    /// <summary>Returns the path and query string, which are identical for identical requests.</summary>
     internal string ToPath() => "v1/recommendations" + ToQuery(ProductId);
 
-    /// <summary>Path that asks about one product; what is shown goes into the cart there.</summary>
+    /// <summary>
+    /// Returns the path that explains one product. The currently viewed product is sent as part of the cart.
+    /// </summary>
     internal string ToExplainPath(string productId)
     {
         var shown = string.IsNullOrEmpty(ProductId) ? this : this with { Cart = [ProductId, .. Cart] };

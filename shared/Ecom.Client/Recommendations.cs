@@ -2,25 +2,25 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Client;
 
-/// <summary>What to show.</summary>
+/// <summary>The products to show in a placement.</summary>
 public sealed record Recommendations
 {
     /// <summary>
-    /// Send it back with later events (property recommendation_id): it attributes clicks and orders. Empty when the
-    /// client itself made the answer.
+    /// The id to send with later events, as recommendation_id, to attribute clicks and orders. Empty if the client
+    /// generated the response.
     /// </summary>
     public required string RecommendationId { get; init; }
 
-    /// <summary>The placement that was asked for.</summary>
+    /// <summary>The requested placement.</summary>
     public string? Placement { get; init; }
 
-    /// <summary>Experiment that the visitor takes part in; null if none.</summary>
+    /// <summary>The experiment that the visitor takes part in, or null.</summary>
     public string? Experiment { get; init; }
 
-    /// <summary>Arm that the answer follows; null outside experiments.</summary>
+    /// <summary>The visitor's experiment arm; null outside experiments.</summary>
     public string? Arm { get; init; }
 
-    /// <summary>The list that the first product came from; "none" of an empty answer.</summary>
+    /// <summary>The list that the first product came from; "none" for an empty response.</summary>
     public string? Source { get; init; }
 
     /// <summary>Whether any product was chosen for this visitor.</summary>
@@ -29,75 +29,77 @@ public sealed record Recommendations
     /// <summary>Products, best first.</summary>
     public required IReadOnlyList<Recommendation> Items { get; init; }
 
-    /// <summary>The model behind it; null while none serves.</summary>
+    /// <summary>The model that produced the response; null if no model is served.</summary>
     public RecommendationModel? Model { get; init; }
 
     /// <summary>
-    /// True while no model serves, the platform's fast store is down, or the platform itself is away.
+    /// Whether the response is degraded because no model is served, or Redis or the platform is unavailable.
     /// </summary>
     public required bool Degraded { get; init; }
 
     /// <summary>
-    /// Why: redis_away, lists_lost or no_model as the platform says, platform_away as this client says; null if it is
-    /// not degraded.
+    /// The cause: redis_away, lists_lost or no_model from the platform, or platform_away from this client; null if the
+    /// response is not degraded.
     /// </summary>
     public string? DegradedBecause { get; init; }
 
-    /// <summary>What became of the filter: kept, relaxed, short or empty; null without one.</summary>
+    /// <summary>How the filter was applied: kept, relaxed, short or empty; null without a filter.</summary>
     public string? Filtered { get; init; }
 
-    /// <summary>How many products fit the filter, up to the number wanted; null without one.</summary>
+    /// <summary>
+    /// The number of products that match the filter, up to the requested count; null without a filter.
+    /// </summary>
     public int? Fitting { get; init; }
 
     /// <summary>
-    /// Parts of the question that changed nothing, such as "category=Kitchn", which no product has.
+    /// The parts of the request that had no effect, such as "category=Kitchn" if no product has that category.
     /// </summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 
     /// <summary>Cursor of the next page; null when there is none.</summary>
     public string? Next { get; init; }
 
-    /// <summary>Who gave the answer.</summary>
+    /// <summary>Where the response came from.</summary>
     [JsonIgnore]
     public AnswerOrigin Origin { get; init; }
 
-    /// <summary>How long ago the platform gave it; zero unless it is a last known answer.</summary>
+    /// <summary>The age of a cached response; zero for all other responses.</summary>
     [JsonIgnore]
     public TimeSpan Age { get; init; }
 }
 
-/// <summary>Who gave an answer.</summary>
+/// <summary>The origin of a response.</summary>
 public enum AnswerOrigin
 {
-    /// <summary>The platform, now.</summary>
+    /// <summary>A live response from the platform.</summary>
     Platform,
 
-    /// <summary>The client's memory: what the platform answered to the same question before.</summary>
+    /// <summary>The cached response to the same request.</summary>
     LastKnown,
 
-    /// <summary>The client's memory: what the platform recommended most often recently, to anybody.</summary>
+    /// <summary>The products that the platform recently recommended most often, across all visitors.</summary>
     Popular,
 
-    /// <summary>The products that the storefront set for this case.</summary>
+    /// <summary>The configured fallback products.</summary>
     Configured,
 
-    /// <summary>Nobody: the platform is down, nothing is remembered, and the answer has no products.</summary>
+    /// <summary>An empty response, because the platform is unavailable and there is no fallback.</summary>
     Nobody,
 }
 
 /// <summary>One product to show.</summary>
 public sealed record Recommendation
 {
-    /// <summary>From 1.</summary>
+    /// <summary>The position, starting at 1.</summary>
     public required int Position { get; init; }
 
     /// <summary>Product id.</summary>
     public required string ProductId { get; init; }
 
-    /// <summary>Name; null if the catalogue does not know the product.</summary>
+    /// <summary>The product name; null if it is not in the catalogue.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Comparable within one source of one answer only.</summary>
+    /// <summary>The score, comparable only within one source of one response.</summary>
     public required float Score { get; init; }
 
     /// <summary>The list that it came from: personal, session, similar, bought-together, segment,
@@ -111,13 +113,15 @@ public sealed record Recommendation
 /// <summary>Why a product is shown.</summary>
 public sealed record RecommendationReason
 {
-    /// <summary>Stable code, for example because_you_bought; seen is what the visitor looked at before.</summary>
+    /// <summary>
+    /// A stable code, for example because_you_bought. The code seen marks a product that the visitor viewed before.
+    /// </summary>
     public required string Code { get; init; }
 
-    /// <summary>Words for people.</summary>
+    /// <summary>The text to display.</summary>
     public required string Text { get; init; }
 
-    /// <summary>The product that the reason speaks of; null if none.</summary>
+    /// <summary>The product that the reason refers to; null if there is none.</summary>
     public string? ProductId { get; init; }
 
     /// <summary>The visitor's segment; null unless the code is popular_in_segment.</summary>
@@ -126,22 +130,22 @@ public sealed record RecommendationReason
     /// <summary>Baskets with both products; null unless the code is bought_together.</summary>
     public int? Together { get; init; }
 
-    /// <summary>Baskets with the product that the reason speaks of.</summary>
+    /// <summary>The number of baskets with the product that the reason refers to.</summary>
     public int? Of { get; init; }
 }
 
-/// <summary>The model behind an answer.</summary>
+/// <summary>The model that produced a response.</summary>
 public sealed record RecommendationModel
 {
     /// <summary>Version in the registry.</summary>
     public required int Version { get; init; }
 
-    /// <summary>What trained it.</summary>
+    /// <summary>The trainer that produced the model.</summary>
     public required string Trainer { get; init; }
 
-    /// <summary>The set of lists that is served.</summary>
+    /// <summary>The generation of precomputed lists that is served.</summary>
     public required long Generation { get; init; }
 
-    /// <summary>Seconds since these lists came into service.</summary>
+    /// <summary>The seconds since this generation was activated.</summary>
     public required double AgeSeconds { get; init; }
 }

@@ -4,7 +4,8 @@ namespace Ecom.Client;
 /// One event in Segment's format. The names and properties that the platform reads are in docs/reference/events.md.
 /// </summary>
 /// <remarks>
-/// The message id is made with the event: sending the same event again, after a time-out for example, counts once.
+/// The message id is generated when the event is created, so resending it, for example after a timeout, does not create
+/// a duplicate.
 /// </remarks>
 public sealed record ShopEvent
 {
@@ -14,10 +15,12 @@ public sealed record ShopEvent
     /// <summary>Name of a track event, for example "Product Viewed"; null for the other types.</summary>
     public string? Event { get; init; }
 
-    /// <summary>Unique for this client, 1–100 characters. Default: a new one.</summary>
+    /// <summary>An id that is unique for this client, 1–100 characters. The default is a generated id.</summary>
     public string MessageId { get; init; } = Guid.NewGuid().ToString("n");
 
-    /// <summary>Known customer, 1–100 characters; null while anonymous. One of the two ids must be there.</summary>
+    /// <summary>
+    /// The customer id, 1–100 characters; null if anonymous. Either this or the anonymous id is required.
+    /// </summary>
     public string? UserId { get; init; }
 
     /// <summary>The browser's id, 1–100 characters.</summary>
@@ -26,26 +29,28 @@ public sealed record ShopEvent
     /// <summary>When it happened; null is the time of receipt.</summary>
     public DateTimeOffset? Timestamp { get; init; }
 
-    /// <summary>Session, device, network.</summary>
+    /// <summary>The session, device and network details.</summary>
     public EventContext? Context { get; init; }
 
-    /// <summary>What happened, with the names of the vocabulary ("product_id", "price" in major units…).</summary>
+    /// <summary>
+    /// The event's properties, with the standard names such as "product_id" and "price" (in major units).
+    /// </summary>
     public IReadOnlyDictionary<string, object?>? Properties { get; init; }
 
-    /// <summary>Who it is, for identify; <see cref="CustomerTraits"/> has them typed.</summary>
+    /// <summary>The traits of an identify event. See <see cref="CustomerTraits"/> for a typed version.</summary>
     public IReadOnlyDictionary<string, object?>? Traits { get; init; }
 
-    /// <summary>An event by its name.</summary>
-    /// <param name="name">A name of the vocabulary, or one of the shop's own.</param>
+    /// <summary>Creates a track event.</summary>
+    /// <param name="name">A standard or custom event name.</param>
     /// <param name="properties">Names and values; null values are left out.</param>
     public static ShopEvent Track(string name, params (string Name, object? Value)[] properties) =>
         new() { Type = "track", Event = name, Properties = ToValues(properties) };
 
-    /// <summary>A page was seen.</summary>
+    /// <summary>Creates a page view event.</summary>
     /// <param name="path">Path of the page, for example "/mugs".</param>
     public static ShopEvent Page(string path) => new() { Type = "page", Properties = ToValues([("path", path)]) };
 
-    /// <summary>A visitor turned out to be a customer.</summary>
+    /// <summary>Creates an event that identifies a visitor as a customer.</summary>
     /// <param name="userId">The customer.</param>
     /// <param name="anonymousId">The browser; null if only traits are sent.</param>
     /// <param name="traits">Names and values.</param>
@@ -53,32 +58,34 @@ public sealed record ShopEvent
         string userId, string? anonymousId = null, params (string Name, object? Value)[] traits) =>
         new() { Type = "identify", UserId = userId, AnonymousId = anonymousId, Traits = ToValues(traits) };
 
-    /// <summary>What the shop knows of a customer.</summary>
+    /// <summary>Creates an identify event with typed traits.</summary>
     /// <param name="userId">The customer.</param>
     /// <param name="anonymousId">The browser; null if only traits are sent.</param>
-    /// <param name="traits">What is known; what is left out stays as it was.</param>
+    /// <param name="traits">The traits to set. Omitted traits are left unchanged.</param>
     public static ShopEvent Identify(string userId, string? anonymousId, CustomerTraits traits)
     {
         ArgumentNullException.ThrowIfNull(traits);
         return new() { Type = "identify", UserId = userId, AnonymousId = anonymousId, Traits = traits.ToValues() };
     }
 
-    /// <summary>A product page was seen.</summary>
+    /// <summary>Creates a Product Viewed event.</summary>
     /// <param name="productId">The product.</param>
-    /// <param name="recommendationId">The recommendation answer that led here; null if none did.</param>
-    /// <param name="position">Position in that answer, from 1.</param>
+    /// <param name="recommendationId">
+    /// The id of the recommendation response that led to the view; null if there is none.
+    /// </param>
+    /// <param name="position">The product's position in that response, starting at 1.</param>
     public static ShopEvent ProductViewed(string productId, string? recommendationId = null, int? position = null) =>
         Track(
             "Product Viewed",
             ("product_id", productId), ("recommendation_id", recommendationId), ("position", position));
 
-    /// <summary>A product was put into the cart.</summary>
+    /// <summary>Creates a Product Added event for a product added to the cart.</summary>
     /// <param name="productId">The product.</param>
     /// <param name="quantity">Units, at least 1.</param>
     public static ShopEvent ProductAdded(string productId, int quantity = 1) =>
         Track("Product Added", ("product_id", productId), ("quantity", quantity));
 
-    /// <summary>An order was placed.</summary>
+    /// <summary>Creates an Order Completed event.</summary>
     /// <param name="orderId">The shop's order number; it is accepted once.</param>
     /// <param name="lines">At least one line.</param>
     /// <param name="currency">ISO 4217; null is the shop's base currency.</param>
@@ -86,7 +93,7 @@ public sealed record ShopEvent
         string orderId, IReadOnlyList<OrderedProduct> lines, string? currency = null) =>
         Track("Order Completed", ("order_id", orderId), ("currency", currency), ("products", lines));
 
-    /// <summary>An order was placed. Its total is the sum of lines, tax and shipping.</summary>
+    /// <summary>Creates an Order Completed event whose total is the sum of lines, tax and shipping.</summary>
     /// <param name="orderId">The shop's order number; it is accepted once.</param>
     /// <param name="lines">At least one line.</param>
     /// <param name="currency">ISO 4217; null is the shop's base currency.</param>
@@ -101,7 +108,7 @@ public sealed record ShopEvent
             "Order Completed", ("order_id", orderId), ("currency", currency), ("products", lines), ("tax", tax),
             ("shipping", shipping), ("affiliation", affiliation), ("total", total));
 
-    /// <summary>A visitor searched the shop.</summary>
+    /// <summary>Creates a Products Searched event.</summary>
     /// <param name="query">The search words.</param>
     /// <param name="results">How many results were found; null if unknown.</param>
     public static ShopEvent ProductsSearched(string query, int? results = null) =>

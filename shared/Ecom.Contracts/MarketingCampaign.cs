@@ -6,7 +6,7 @@ public sealed record MarketingCampaign
     /// <summary>The name of the campaign (<c>utm_campaign</c>), for example "winter".</summary>
     public string? Name { get; init; }
 
-    /// <summary>Who sent the visitor (<c>utm_source</c>), for example "newsletter".</summary>
+    /// <summary>The source of the traffic (<c>utm_source</c>), for example "newsletter".</summary>
     public string? Source { get; init; }
 
     /// <summary>The kind of channel (<c>utm_medium</c>), for example "email".</summary>

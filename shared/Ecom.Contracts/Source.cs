@@ -3,9 +3,11 @@ using System.Text.Json.Serialization;
 namespace Ecom.Contracts;
 
 /// <summary>
-/// Where a shop event came from: what decisions about fraud and sessions need, free of clear personal data.
+/// The session, device and network that a shop event came from. It contains no personal data in plain text.
 /// </summary>
-/// <remarks>Addresses, e-mails and card numbers are keyed hashes (hex) made by ingestion; null is unknown.</remarks>
+/// <remarks>
+/// IP addresses, e-mail addresses and card numbers are keyed hashes (hex) computed by ingestion. Null means unknown.
+/// </remarks>
 public sealed record Source
 {
     /// <summary>Session id of the storefront.</summary>
@@ -20,13 +22,15 @@ public sealed record Source
     /// <summary>Keyed hash of the address's network: /24 of IPv4, /48 of IPv6.</summary>
     public string? IpNetworkHash { get; init; }
 
-    /// <summary>ISO 3166 two-letter country of the address, as the storefront or its proxy stated it.</summary>
+    /// <summary>
+    /// The two-letter ISO 3166 country of the IP address, as reported by the storefront or its proxy.
+    /// </summary>
     public string? IpCountry { get; init; }
 
     /// <summary>"mobile", "tablet" or "desktop".</summary>
     public string? DeviceKind { get; init; }
 
-    /// <summary>The campaign that this event names; it is not carried over to later events.</summary>
+    /// <summary>The campaign named in this event. It is not carried over to later events.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public MarketingCampaign? Campaign { get; init; }
 
@@ -34,6 +38,8 @@ public sealed record Source
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ReferrerHost { get; init; }
 
-    /// <summary>Whether the user agent or its rate marks a robot; such events train and count nothing.</summary>
+    /// <summary>
+    /// Whether the user agent or request rate indicates a bot. Bot events are excluded from training and counts.
+    /// </summary>
     public bool IsBot { get; init; }
 }

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Ecom.Features;
 
-/// <summary>What an event adds to a <see cref="Partial"/> under each kind of aggregation.</summary>
+/// <summary>Adds an event to a <see cref="Partial"/> according to the kind of aggregation.</summary>
 internal static class Aggregating
 {
-    /// <returns>Whether it added to a count or a sum.</returns>
+    /// <returns>True if the event changed a count or a sum.</returns>
     public static bool Add(
         Partial partial, FeatureDefinition definition, ReadOnlySpan<TileLevel> levels, ShopEvent shopEvent)
     {

@@ -5,7 +5,7 @@ using Ecom.Contracts.Behaviour;
 
 namespace Ecom.Features;
 
-/// <summary>How often customers did what the shop chose to count: features made of event names.</summary>
+/// <summary>Creates the features that count, per customer, the events that the shop has configured by name.</summary>
 public static class CountedEvents
 {
     private static readonly ShopEventKind[] _events = [ShopEventKind.CustomEvent, ShopEventKind.ProductUnwished];
@@ -13,7 +13,7 @@ public static class CountedEvents
     /// <summary>The windows that each event is counted over, in days.</summary>
     public static IReadOnlyList<int> Days { get; } = [1, 7, 30, 90, 365];
 
-    /// <summary>A definition for each name, such as <c>customer_event_newsletter_signed_up</c>.</summary>
+    /// <summary>Creates a definition for each name, such as <c>customer_event_newsletter_signed_up</c>.</summary>
     public static IEnumerable<FeatureDefinition> Of(IEnumerable<string> names)
     {
         ArgumentNullException.ThrowIfNull(names);
@@ -35,21 +35,23 @@ public static class CountedEvents
         });
     }
 
-    /// <summary>The event that a definition counts; null if it counts something else.</summary>
+    /// <summary>
+    /// Returns the name of the event that a definition counts, or null if it is not such a definition.
+    /// </summary>
     public static string? NameOf(FeatureDefinition definition)
     {
         ArgumentNullException.ThrowIfNull(definition);
         return definition.Filter is [{ Field: EventField.Name, Value: var name }] ? name : null;
     }
 
-    /// <summary>Whether an event is the standard event that a name stands for.</summary>
+    /// <summary>Returns whether an event is the standard event with the given name.</summary>
     internal static bool IsStandardEvent(ShopEvent shopEvent, string name) =>
         StandardEvents.Find(name) is { } standard
         && (standard.Kind == nameof(CustomEvent)
             ? shopEvent.Name == standard.Name
             : shopEvent.Kind.ToString() == standard.Kind);
 
-    // Letters of other scripts have no place in the name of a feature: their hash tells one event from another.
+    // Feature names allow only ASCII letters and digits, so a name with other characters gets a hash to keep it unique.
     private static string WordsOf(string name)
     {
         var plain = string.Concat(name.ToLowerInvariant().Select(sign => char.IsAsciiLetterOrDigit(sign) ? sign : ' '));

@@ -1,6 +1,6 @@
 namespace Ecom.Features;
 
-/// <summary>What one message, or several, add to one entity: see <c>FeatureSet.Fold</c>.</summary>
+/// <summary>The change that one or more messages make to one entity. It is created by <c>FeatureSet.Fold</c>.</summary>
 public sealed class EntityDelta
 {
     private readonly List<(Guid Message, ShopEvent Event)> _events = [];
@@ -14,16 +14,18 @@ public sealed class EntityDelta
     /// <summary>The entity.</summary>
     public EntityKey Entity { get; }
 
-    /// <summary>The state that the messages' events alone give.</summary>
+    /// <summary>The state built from these messages' events alone.</summary>
     public EntityState Partial { get; }
 
-    /// <summary>The messages, each once: applying one of them again adds nothing.</summary>
+    /// <summary>The distinct message ids. Applying a message again has no effect.</summary>
     public IReadOnlyList<Guid> MessageIds => _messages;
 
-    /// <summary>Those that add to a count or a sum. Only they must be remembered, or they would count twice.</summary>
+    /// <summary>
+    /// The messages that change a count or a sum. Only these must be recorded, because only they could count twice.
+    /// </summary>
     internal IReadOnlyList<Guid> CountedIds => _counted;
 
-    /// <summary>Adds an event. The events of one message must follow each other.</summary>
+    /// <summary>Adds an event. The events of one message must be added consecutively.</summary>
     internal void Add(Guid message, ShopEvent shopEvent)
     {
         _events.Add((message, shopEvent));
@@ -34,7 +36,7 @@ public sealed class EntityDelta
         }
     }
 
-    /// <summary>What is left without the messages that were applied before.</summary>
+    /// <summary>Returns the delta without the messages that were already applied.</summary>
     internal EntityDelta Without(IReadOnlySet<Guid> applied)
     {
         var rest = new EntityDelta(Partial.Set, Entity, _readFromMs);

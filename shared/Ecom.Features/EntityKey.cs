@@ -1,21 +1,23 @@
 namespace Ecom.Features;
 
-/// <summary>What a feature can be about.</summary>
+/// <summary>The kinds of entity that a feature can describe.</summary>
 public enum EntityKind
 {
-    /// <summary>A known customer; a read adds what its anonymous ids did before it was known.</summary>
+    /// <summary>
+    /// A known customer. A read includes the activity of its anonymous ids from before it was identified.
+    /// </summary>
     Customer,
 
-    /// <summary>An anonymous browser: holds the customer features of events without a customer.</summary>
+    /// <summary>An anonymous browser. It holds the customer features of events without a customer.</summary>
     Visitor,
 
     /// <summary>A product.</summary>
     Product,
 
-    /// <summary>A visit, as the storefront delimits it.</summary>
+    /// <summary>A session, as defined by the storefront.</summary>
     Session,
 
-    /// <summary>A device, as the storefront names it.</summary>
+    /// <summary>A device, by the storefront's device id.</summary>
     Device,
 
     /// <summary>An IP address, by its keyed hash.</summary>
@@ -27,26 +29,28 @@ public enum EntityKind
     /// <summary>A card or account, by its keyed hash.</summary>
     Card,
 
-    /// <summary>A category path, as the storefront states it.</summary>
+    /// <summary>A category path, as provided by the storefront.</summary>
     Category,
 
-    /// <summary>A merchant or card terminal that takes payments.</summary>
+    /// <summary>A merchant or card terminal that receives payments.</summary>
     Terminal,
 
     /// <summary>A domain of e-mail addresses.</summary>
     EmailDomain,
 
-    /// <summary>A postal address, by its keyed hash: where the goods go, or the bill if they go nowhere.</summary>
+    /// <summary>
+    /// A postal address, by its keyed hash. It is the shipping address, or the billing address if there is none.
+    /// </summary>
     Address,
 
-    /// <summary>The whole shop: there is one.</summary>
+    /// <summary>The entire shop, which is a single entity.</summary>
     Shop,
 
     /// <summary>An e-mail address, by its keyed hash.</summary>
     Email,
 }
 
-/// <summary>One entity.</summary>
-/// <param name="Kind">What it is.</param>
-/// <param name="Id">Its id, 1–100 characters, as the shop writes it.</param>
+/// <summary>Identifies an entity.</summary>
+/// <param name="Kind">The kind of entity.</param>
+/// <param name="Id">The shop's id for the entity, 1–100 characters.</param>
 public readonly record struct EntityKey(EntityKind Kind, string Id);

@@ -1,20 +1,22 @@
 namespace Ecom.Features;
 
-/// <summary>The partial aggregates of one entity: what Redis holds online and what a replay holds offline.</summary>
+/// <summary>
+/// The partial aggregates of one entity, as held in Redis online and in memory during an offline replay.
+/// </summary>
 /// <remarks>
-/// Adding events, applying deltas and merging states commute: any order gives the same state. Not thread-safe.
-/// A read at t covers the events added so far that fall into the windows at t; online that is the present, offline
-/// a replay adds the events before t and no other (<see cref="FeatureReplay"/>).
+/// Adding events, applying deltas and merging states are commutative, so any order gives the same state. Not
+/// thread-safe. A read at time t covers the events added so far that fall into the windows at t. Online, t is the
+/// present. Offline, <see cref="FeatureReplay"/> adds only the events before t.
 /// </remarks>
 /// <param name="set">The definitions.</param>
-/// <param name="kind">What the entity is.</param>
+/// <param name="kind">The kind of entity.</param>
 public sealed class EntityState(FeatureSet set, EntityKind kind)
 {
     private readonly Partial?[] _partials = new Partial?[set.DefinitionsOf(kind).Count];
     private readonly Dictionary<string, long> _links = [];
     private HashSet<Guid>? _applied;
 
-    /// <summary>What the entity is.</summary>
+    /// <summary>The kind of entity.</summary>
     public EntityKind Kind => kind;
 
     /// <summary>The definitions.</summary>
@@ -31,10 +33,12 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
 
     internal IReadOnlyDictionary<string, long> Links => _links;
 
-    /// <summary>Adds one event of this entity. The caller sees to it that no event is added twice.</summary>
+    /// <summary>Adds one event of this entity. The caller must not add an event twice.</summary>
     /// <param name="shopEvent">The event.</param>
-    /// <param name="readFromMs">The earliest instant that will be read: what is out of its reach is left out.</param>
-    /// <returns>Whether it added to a count or a sum.</returns>
+    /// <param name="readFromMs">
+    /// The earliest instant that will be read. Data that no such read can use is skipped.
+    /// </param>
+    /// <returns>True if the event changed a count or a sum.</returns>
     public bool Add(ShopEvent shopEvent, long? readFromMs = null)
     {
         ArgumentNullException.ThrowIfNull(shopEvent);
@@ -77,8 +81,8 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
         return isCounted;
     }
 
-    /// <summary>Adds of a delta what was not applied before.</summary>
-    /// <returns>How many of its messages were new.</returns>
+    /// <summary>Applies the messages of a delta that were not applied before.</summary>
+    /// <returns>The number of new messages.</returns>
     public int Apply(EntityDelta delta)
     {
         ArgumentNullException.ThrowIfNull(delta);
@@ -93,9 +97,9 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
         return delta.MessageIds.Count;
     }
 
-    /// <summary>Adds all of another state: of a message, or of an anonymous id.</summary>
+    /// <summary>Merges another state, from a message or an anonymous id, into this one.</summary>
     /// <remarks>A shared browser adds nothing to a customer, because its tiles mix several people.</remarks>
-    /// <exception cref="ArgumentException">It is of another set of definitions.</exception>
+    /// <exception cref="ArgumentException">The other state uses a different set of definitions.</exception>
     public void Merge(EntityState other)
     {
         ArgumentNullException.ThrowIfNull(other);
@@ -126,13 +130,13 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
         }
     }
 
-    /// <summary>All features at an instant, in the order of their definitions.</summary>
+    /// <summary>Reads all features at an instant, in the order of their definitions.</summary>
     public IReadOnlyList<FeatureValue> Read(DateTimeOffset at) =>
         [.. set.FeaturesOf(kind).Select(feature => Read(feature, at))];
 
-    /// <summary>One feature at an instant.</summary>
+    /// <summary>Reads one feature at an instant.</summary>
     /// <param name="feature">A feature of this state's set and kind.</param>
-    /// <param name="at">The instant; milliseconds count.</param>
+    /// <param name="at">The instant, at millisecond precision.</param>
     public FeatureValue Read(Feature feature, DateTimeOffset at)
     {
         ArgumentNullException.ThrowIfNull(feature);
@@ -153,8 +157,12 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
             };
     }
 
-    /// <summary>The number of one feature at an instant, its default included; null if missing or a text.</summary>
-    /// <remarks>The same number as <see cref="Read(Feature, DateTimeOffset)"/> gives, and nothing else.</remarks>
+    /// <summary>
+    /// Returns a feature's numeric value or default at an instant. Returns null if it is missing or is text.
+    /// </summary>
+    /// <remarks>
+    /// This is the number that <see cref="Read(Feature, DateTimeOffset)"/> returns, without the other details.
+    /// </remarks>
     /// <param name="feature">A feature of this state's set and kind.</param>
     /// <param name="atMs">The instant, milliseconds since 1970.</param>
     public double? Number(Feature feature, long atMs)
@@ -167,9 +175,11 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
                 : definition.Default;
     }
 
-    /// <summary>What a distinct count would be with one more event, which is not added.</summary>
+    /// <summary>
+    /// Returns the value that a distinct count would have with one more event, without adding that event.
+    /// </summary>
     /// <param name="feature">A distinct count of this state's set and kind.</param>
-    /// <param name="shopEvent">The event; what was at its instant counts too.</param>
+    /// <param name="shopEvent">The event. Earlier events at the same instant also count.</param>
     public double NumberWith(Feature feature, ShopEvent shopEvent)
     {
         ArgumentNullException.ThrowIfNull(feature);
@@ -177,9 +187,9 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
         return FeatureReading.DistinctWith(_partials[feature.Slot], feature, shopEvent);
     }
 
-    /// <summary>Whether what a distinct count would count of an event was there in the window before.</summary>
+    /// <summary>Returns whether the event's value already occurs in a distinct count's window.</summary>
     /// <param name="feature">A distinct count of this state's set and kind.</param>
-    /// <param name="shopEvent">The event; what was at its instant counts too.</param>
+    /// <param name="shopEvent">The event. Earlier events at the same instant also count.</param>
     public bool HasSeen(Feature feature, ShopEvent shopEvent)
     {
         ArgumentNullException.ThrowIfNull(feature);
@@ -189,7 +199,7 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
             && seenMs <= shopEvent.AtMs && seenMs >= shopEvent.AtMs - (long)feature.Window.TotalMilliseconds;
     }
 
-    /// <summary>What a distinct count has seen, with the last time of each.</summary>
+    /// <summary>Returns the members of a distinct count in a time range, each with the time it was last seen.</summary>
     /// <param name="feature">A distinct count of this state's set and kind.</param>
     /// <param name="fromMs">First instant, milliseconds since 1970.</param>
     /// <param name="toMs">Last instant, included.</param>
@@ -200,12 +210,14 @@ public sealed class EntityState(FeatureSet set, EntityKind kind)
     }
 
     /// <summary>
-    /// Every field of the state as Redis stores it, unreachable tiles left out. Equal states give equal fields.
+    /// Returns the state's fields as stored in Redis, without expired tiles. Equal states give equal fields.
     /// </summary>
     public IReadOnlyDictionary<string, string> Fields() =>
         StateCodec.Fields(this).ToDictionary(field => field.Name, field => field.Value, StringComparer.Ordinal);
 
-    /// <summary>Drops what no read from an instant on can reach, as if the entity had an event then.</summary>
+    /// <summary>
+    /// Drops the data that no read from the given instant on can use, as if the entity had an event at that instant.
+    /// </summary>
     public void AgeTo(DateTimeOffset now)
     {
         SeeAt(now.ToUnixTimeMilliseconds());

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Ecom.Features;
 
-/// <summary>Takes "Order Completed", "order_completed" and "OrderCompleted" for one name.</summary>
+/// <summary>Compares event names so that "Order Completed", "order_completed" and "OrderCompleted" are equal.</summary>
 internal sealed class EventNames : IEqualityComparer<string>
 {
     private const int End = -1;

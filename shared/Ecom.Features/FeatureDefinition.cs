@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Features;
 
-/// <summary>How events of a window become one value.</summary>
+/// <summary>How the events in a window are combined into one value.</summary>
 public enum Aggregation
 {
     /// <summary>Number of events.</summary>
@@ -11,7 +11,7 @@ public enum Aggregation
     /// <summary>Sum of a number.</summary>
     Sum,
 
-    /// <summary>Sum of a number over the number of events that have it.</summary>
+    /// <summary>The mean of a number over the events that have it.</summary>
     Mean,
 
     /// <summary>Smallest number.</summary>
@@ -20,10 +20,10 @@ public enum Aggregation
     /// <summary>Greatest number.</summary>
     Max,
 
-    /// <summary>How many different texts.</summary>
+    /// <summary>The number of distinct texts.</summary>
     Distinct,
 
-    /// <summary>The newest event's text or number; equal times are ordered by event id, then line.</summary>
+    /// <summary>The newest event's text or number. Ties are broken by event id and then by line.</summary>
     Last,
 
     /// <summary>Seconds from the newest event to the instant of the read.</summary>
@@ -33,10 +33,10 @@ public enum Aggregation
     TimeSinceFirst,
 }
 
-/// <summary>What a feature's value is.</summary>
+/// <summary>The type of a feature's value.</summary>
 public enum FeatureType
 {
-    /// <summary>Whole number.</summary>
+    /// <summary>An integer.</summary>
     Integer,
 
     /// <summary>Real number.</summary>
@@ -51,19 +51,22 @@ public enum FeatureType
 
 /// <summary>A condition on an event.</summary>
 /// <param name="Field">A text field.</param>
-/// <param name="Value">What it must equal.</param>
+/// <param name="Value">The value that the field must equal.</param>
 public sealed record FieldEquals(EventField Field, string Value);
 
-/// <summary>One definition, used online and offline: which events of an entity become which values.</summary>
+/// <summary>
+/// Defines how an entity's events are aggregated into values. The same definition is used online and offline.
+/// </summary>
 /// <remarks>Each window gives one feature, named <c>name_window</c>: <c>customer_orders_30d</c>.</remarks>
 public sealed record FeatureDefinition
 {
     /// <summary>
-    /// Lower-case snake_case name, unique in its set; part of the stored fields, so it never changes meaning.
+    /// The lower-case snake_case name, unique in its set. It is part of the stored fields, so its meaning must never
+    /// change.
     /// </summary>
     public required string Name { get; init; }
 
-    /// <summary>What it is about. Customer features are kept for visitors too.</summary>
+    /// <summary>The kind of entity that it describes. Customer features are also computed for visitors.</summary>
     public required EntityKind Entity { get; init; }
 
     /// <summary>The events that count, at least one kind.</summary>
@@ -72,19 +75,23 @@ public sealed record FeatureDefinition
     /// <summary>Conditions that an event must all meet; empty by default.</summary>
     public IReadOnlyList<FieldEquals> Filter { get; init; } = [];
 
-    /// <summary>How events become a value.</summary>
+    /// <summary>How the events are aggregated.</summary>
     public required Aggregation Aggregation { get; init; }
 
     /// <summary>
-    /// What is aggregated: a number for sum, mean, min and max; a text for distinct; either for last; none for the
-    /// others. An event without it does not count.
+    /// The field to aggregate: a number for sum, mean, min and max, a text for distinct, either for last, and none for
+    /// the others. Events without this field are skipped.
     /// </summary>
     public EventField? Of { get; init; }
 
-    /// <summary>What values are divided by, at least 1: 100 turns hundredths into units. Default 1.</summary>
+    /// <summary>
+    /// The divisor for values, at least 1. For example, 100 converts hundredths to units. The default is 1.
+    /// </summary>
     public int Divisor { get; init; } = 1;
 
-    /// <summary>How long its tiles are: see <see cref="Tiles"/>. Default <see cref="Tiling.Plain"/>.</summary>
+    /// <summary>
+    /// Selects the tile lengths, as described in <see cref="Tiles"/>. The default is <see cref="Tiling.Plain"/>.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public Tiling Tiling { get; init; }
 
@@ -94,22 +101,24 @@ public sealed record FeatureDefinition
     /// </summary>
     public required IReadOnlyList<TimeSpan> Windows { get; init; }
 
-    /// <summary>The value when no event is in the window; null is "missing". Default null.</summary>
+    /// <summary>The value when no event is in the window. Null, the default, means that the value is missing.</summary>
     public double? Default { get; init; }
 
-    /// <summary>What the value is.</summary>
+    /// <summary>The type of the value.</summary>
     public required FeatureType Type { get; init; }
 
-    /// <summary>What it means, in one sentence.</summary>
+    /// <summary>A one-sentence description.</summary>
     public required string Description { get; init; }
 
-    /// <summary>Who is responsible for it.</summary>
+    /// <summary>The team or service that is responsible for it.</summary>
     public required string Owner { get; init; }
 
     /// <summary>The feature's name for one of its windows.</summary>
     public string FeatureName(TimeSpan window) => $"{Name}_{WindowName(window)}";
 
-    /// <summary>Whether an event counts for this definition, its entity apart.</summary>
+    /// <summary>
+    /// Returns whether an event passes this definition's filter and has its field, regardless of the entity.
+    /// </summary>
     public bool Accepts(ShopEvent shopEvent)
     {
         ArgumentNullException.ThrowIfNull(shopEvent);

@@ -1,17 +1,17 @@
 namespace Ecom.Features;
 
-/// <summary>The states of many entities in memory: what Redis is online, for replays and back-tests.</summary>
+/// <summary>Holds the states of many entities in memory. It replaces Redis in replays and back-tests.</summary>
 /// <remarks>Not thread-safe.</remarks>
 /// <param name="set">The definitions.</param>
 public sealed class FeatureMemory(FeatureSet set)
 {
     private readonly Dictionary<EntityKey, EntityState> _states = [];
 
-    /// <summary>The state of an entity, visitors apart; null if no event touched it.</summary>
+    /// <summary>Returns an entity's state without its visitors' states, or null if no event has affected it.</summary>
     public EntityState? Find(EntityKey entity) => _states.GetValueOrDefault(entity);
 
-    /// <summary>Adds an event to every entity that it touches.</summary>
-    /// <param name="shopEvent">The event; the caller sees to it that none is added twice.</param>
+    /// <summary>Adds an event to every entity that it affects.</summary>
+    /// <param name="shopEvent">The event. The caller must not add an event twice.</param>
     public void Add(ShopEvent shopEvent)
     {
         foreach (var entity in set.Touched(shopEvent))

@@ -5,7 +5,9 @@ namespace Ecom.Features;
 /// <summary>Turns the partial aggregates of a window into a value.</summary>
 internal static class FeatureReading
 {
-    /// <returns>Number or text, and the time of the newest event that counted; no time if none counted.</returns>
+    /// <returns>
+    /// The number or text, and the time of the newest contributing event. The time is null if no event contributed.
+    /// </returns>
     public static (double? Number, string? Text, long? EventMs) Read(
         Partial partial, FeatureDefinition definition, TimeSpan window, long atMs) => definition.Aggregation switch
         {
@@ -59,7 +61,7 @@ internal static class FeatureReading
         return total;
     }
 
-    // The extreme, and the start of the newest tile.
+    // Returns the extreme value and the start of the newest tile.
     private static (long?, long) Extreme(
         Partial partial, FeatureDefinition definition, TimeSpan window, long atMs)
     {
@@ -100,7 +102,7 @@ internal static class FeatureReading
         return newest is null ? default : (shown / (double)definition.Divisor, null, newest);
     }
 
-    /// <summary>A distinct count of a window that ends with an event, that event included.</summary>
+    /// <summary>Returns the distinct count of the window that ends with an event, including that event.</summary>
     public static double DistinctWith(Partial? partial, Feature feature, ShopEvent shopEvent)
     {
         var definition = feature.Definition;

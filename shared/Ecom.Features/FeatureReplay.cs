@@ -1,33 +1,33 @@
 namespace Ecom.Features;
 
-/// <summary>Asks for the features of an entity at an instant of the past.</summary>
+/// <summary>Requests the features of an entity at a past instant.</summary>
 /// <param name="Entity">The entity.</param>
-/// <param name="At">The instant: events before it count, events at it or after it do not.</param>
+/// <param name="At">The instant. Only events strictly before it count.</param>
 public sealed record ReplayRequest(EntityKey Entity, DateTimeOffset At);
 
-/// <summary>The answer to a <see cref="ReplayRequest"/>.</summary>
-/// <param name="Index">Position of the request in the list that was given.</param>
+/// <summary>The result for a <see cref="ReplayRequest"/>.</summary>
+/// <param name="Index">The position of the request in the input list.</param>
 /// <param name="Request">The request.</param>
-/// <param name="Values">The asked features in the order of the set.</param>
+/// <param name="Values">The requested features in the order of the set.</param>
 public sealed record ReplayRow(int Index, ReplayRequest Request, IReadOnlyList<FeatureValue> Values);
 
 /// <summary>
-/// Computes features at instants of the past by replaying history through the online engine's own state.
+/// Computes features at past instants by replaying history through the same state that is used online.
 /// </summary>
 /// <remarks>
-/// A row at t sees the events before t and the identities known before t, and nothing else: whatever happens later,
-/// the row stays. Memory is the state of the entities asked for, and of the visitors if customers are.
+/// A row at time t depends only on the events and identities known before t, so later data never changes it. Memory use
+/// is the state of the requested entities, plus all visitors if any customer is requested.
 /// </remarks>
 /// <param name="set">The definitions.</param>
 public sealed class FeatureReplay(FeatureSet set)
 {
     private readonly FeatureMemory _states = new(set);
 
-    /// <summary>Replays events up to the last instant asked for.</summary>
+    /// <summary>Replays events up to the last requested instant.</summary>
     /// <param name="events">History, ordered by time; each event once.</param>
-    /// <param name="requests">What is asked, in any order.</param>
-    /// <param name="names">The features wanted; null is all.</param>
-    /// <param name="cancellation">Ends the replay.</param>
+    /// <param name="requests">The requests, in any order.</param>
+    /// <param name="names">The features to compute, or null for all.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     /// <returns>One row per request, ordered by instant, then by position in the list.</returns>
     /// <exception cref="InvalidOperationException">History is not ordered by time.</exception>
     public async IAsyncEnumerable<ReplayRow> RunAsync(

@@ -13,12 +13,12 @@ namespace Ecom.Features;
 /// <param name="Slot">Position of the definition among those of its entity kind.</param>
 public sealed record Feature(string Name, FeatureDefinition Definition, TimeSpan Window, int Slot);
 
-/// <summary>A checked list of definitions, and the fold of events into them.</summary>
+/// <summary>A validated list of feature definitions that folds events into entity deltas.</summary>
 public sealed partial class FeatureSet
 {
     /// <summary>
-    /// Members that one distinct count keeps for one entity, the newest first: 1,000. A count of 1,000 means "1,000
-    /// or more".
+    /// The maximum number of members that a distinct count retains per entity, keeping the newest. A count of 1,000
+    /// means 1,000 or more.
     /// </summary>
     public const int MemberCap = 1000;
 
@@ -33,9 +33,10 @@ public sealed partial class FeatureSet
     private readonly byte[][][] _names;
     private readonly List<int>?[,] _slotsOf = new List<int>[_kinds.Length, Enum.GetValues<ShopEventKind>().Length];
 
-    /// <summary>Checks and takes definitions.</summary>
-    /// <exception cref="ArgumentException">A definition is wrong, or two features share a name; the message says
-    /// which.</exception>
+    /// <summary>Validates the definitions and creates the set.</summary>
+    /// <exception cref="ArgumentException">
+    /// A definition is invalid or two features share a name. The message says which.
+    /// </exception>
     public FeatureSet(IEnumerable<FeatureDefinition> definitions)
     {
         ArgumentNullException.ThrowIfNull(definitions);
@@ -67,7 +68,8 @@ public sealed partial class FeatureSet
     public IReadOnlyList<FeatureDefinition> Definitions { get; }
 
     /// <summary>
-    /// Twelve hexadecimal digits that change with any definition. Another version needs another generation of state.
+    /// A hash of twelve hexadecimal digits that changes with any definition. A new version requires a new generation of
+    /// state.
     /// </summary>
     public string Version { get; }
 
@@ -75,34 +77,37 @@ public sealed partial class FeatureSet
     public IReadOnlyList<ShopEventKind> Events =>
         [.. Definitions.SelectMany(one => one.Events).Append(ShopEventKind.CustomerIdentified).Distinct()];
 
-    /// <summary>The age from which an event changes no present state, unless it identifies a customer.</summary>
+    /// <summary>
+    /// The age beyond which an event no longer changes the current state, unless it identifies a customer.
+    /// </summary>
     public TimeSpan Reach => TimeSpan.FromMilliseconds(_reachesMs.Max());
 
-    /// <summary>The definitions of a kind; a visitor has those of customers.</summary>
+    /// <summary>Returns the definitions for an entity kind. Visitors share those of customers.</summary>
     public IReadOnlyList<FeatureDefinition> DefinitionsOf(EntityKind kind) => _definitions[(int)kind];
 
-    /// <summary>The features of a kind; a visitor has those of customers.</summary>
+    /// <summary>Returns the features of an entity kind. Visitors share those of customers.</summary>
     public IReadOnlyList<Feature> FeaturesOf(EntityKind kind) => _features[(int)kind];
 
     /// <summary>The longest window of a kind; zero if it has no features.</summary>
     public TimeSpan LongestWindow(EntityKind kind) =>
         _features[(int)kind].Select(feature => feature.Window).DefaultIfEmpty().Max();
 
-    /// <summary>What one message adds, entity by entity.</summary>
-    /// <param name="messageId">Id of the bus message: it counts once for each entity.</param>
+    /// <summary>Computes the change that one message makes to each entity.</summary>
+    /// <param name="messageId">The id of the bus message, which is applied once per entity.</param>
     /// <param name="events">Its events.</param>
-    /// <returns>One delta an entity, ordered by kind and id; entities that no definition touches are left
-    /// out.</returns>
+    /// <returns>
+    /// One delta per entity, ordered by kind and id. Entities that no definition applies to are omitted.
+    /// </returns>
     public IReadOnlyList<EntityDelta> Fold(Guid messageId, IReadOnlyList<ShopEvent> events) =>
         Fold([KeyValuePair.Create(messageId, events)]);
 
-    /// <summary>What several messages add together, entity by entity.</summary>
-    /// <param name="messages">Ids, each once, and events. They must not change afterwards.</param>
+    /// <summary>Computes the combined change that several messages make to each entity.</summary>
+    /// <param name="messages">The distinct message ids with their events. They must not be modified afterwards.</param>
     /// <param name="readFrom">
-    /// The earliest instant that will be read, if there is one. An event then leaves out the entities none of whose
-    /// windows reach back to it, such as the sessions of last year, and the tiles that no window reaches.
+    /// The earliest instant that will be read, if known. An event then skips entities and tiles whose windows do not
+    /// reach back to it, such as last year's sessions.
     /// </param>
-    /// <returns>As for one message.</returns>
+    /// <returns>One delta per entity, ordered by kind and id.</returns>
     public IReadOnlyList<EntityDelta> Fold(
         IReadOnlyList<KeyValuePair<Guid, IReadOnlyList<ShopEvent>>> messages, DateTimeOffset? readFrom = null)
     {
@@ -162,7 +167,7 @@ public sealed partial class FeatureSet
 
     internal Retention RetentionOf(EntityKind kind, int slot) => _retentions[(int)kind][slot];
 
-    /// <summary>What the script that changes states needs in order to drop what no window reaches.</summary>
+    /// <summary>Returns the retention specification that the Redis script uses to drop expired fields.</summary>
     internal string RetentionTextOf(EntityKind kind) => _retentionTexts[(int)kind];
 
     /// <param name="kind">Kind of entity.</param>
@@ -225,7 +230,7 @@ public sealed partial class FeatureSet
             "a window is 1 minute to 365 days in whole minutes");
         Require(definition.Divisor >= 1, "a divisor is at least 1");
         Require(definition.Filter.All(condition => IsText(condition.Field)), "a filter names a text field");
-        Require(FieldFits(definition), "the aggregation does not fit the field it is of");
+        Require(FieldFits(definition), "the aggregation does not fit the type of its field");
         Require(definition.Description.Length > 0, "it needs a description");
         Require(definition.Owner.Length > 0, "it needs an owner");
 

@@ -13,8 +13,8 @@ public sealed record FeatureValue
     public string? Text { get; init; }
 
     /// <summary>
-    /// Event time of the newest event that counted, at the accuracy of the state: exact for distinct, last and times
-    /// since, the start of the newest tile for the others. Null if the default was used.
+    /// The time of the newest contributing event. It is exact for distinct, last and time-since features, and the start
+    /// of the newest tile for the others. Null if the default was used.
     /// </summary>
     public DateTimeOffset? EventAt { get; init; }
 

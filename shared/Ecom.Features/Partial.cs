@@ -1,9 +1,9 @@
 namespace Ecom.Features;
 
-/// <summary>What one definition holds for one entity. Every part merges in any order.</summary>
+/// <summary>The partial aggregate of one definition for one entity. Its parts can be merged in any order.</summary>
 internal sealed class Partial
 {
-    // A definition fills one or two of these: the others share an empty one.
+    // A definition uses only one or two of the maps. The others share an empty instance.
     private static readonly TileMap<long> _noTotals = new();
     private static readonly Dictionary<string, long> _noMembers = [];
 
@@ -16,16 +16,16 @@ internal sealed class Partial
 
     public TileMap<long> Sums => _sums ?? _noTotals;
 
-    /// <summary>The greatest of numbers (of the complements ~n for minima and first times) by tile.</summary>
+    /// <summary>The maximum per tile. For minima and first times, it is the maximum of the complements ~n.</summary>
     public TileMap<long> Extremes => _extremes ?? _noTotals;
 
-    /// <summary>Member → event time of its newest event, milliseconds.</summary>
+    /// <summary>The time of each member's newest event, in milliseconds.</summary>
     public Dictionary<string, long> Members => _members ?? _noMembers;
 
     /// <summary>The last value.</summary>
     public Register? Newest { get; private set; }
 
-    /// <summary>Event time of the newest event, for times since.</summary>
+    /// <summary>The time of the newest event, for time-since features.</summary>
     public long? NewestMs { get; private set; }
 
     public void Merge(Partial other)
@@ -83,7 +83,7 @@ internal sealed class Partial
     }
 
     /// <summary>
-    /// Drops what no read can reach any more: see <see cref="Tiles"/> and <see cref="FeatureSet.MemberCap"/>.
+    /// Drops the data that no read can use any more. See <see cref="Tiles"/> and <see cref="FeatureSet.MemberCap"/>.
     /// </summary>
     public void Prune(long newestMs, Retention retention)
     {
@@ -109,14 +109,14 @@ internal sealed class Partial
         }
     }
 
-    /// <summary>Drops the last value and the newest time, if they are of before an instant.</summary>
+    /// <summary>Drops the last value and the newest time if they are older than the given instant.</summary>
     public void ForgetBefore(long oldestMs)
     {
         Newest = Newest?.AtMs < oldestMs ? null : Newest;
         NewestMs = NewestMs < oldestMs ? null : NewestMs;
     }
 
-    /// <summary>The tiles of a window that hold something, in the order of time.</summary>
+    /// <summary>Returns the non-empty tiles of a window in time order.</summary>
     public static TileMap<T>.Stretch Within<T>(
         TileMap<T> tiles, FeatureDefinition definition, TimeSpan window, long atMs)
         where T : struct

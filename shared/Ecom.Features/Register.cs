@@ -4,14 +4,14 @@ using System.Text;
 
 namespace Ecom.Features;
 
-/// <summary>A last value: the newest wins.</summary>
+/// <summary>A last-write-wins register that holds the newest value.</summary>
 /// <remarks>
-/// Ordered by time, then event id, then line; the pair (id, line) is unique, so the order of arrival never matters.
+/// Registers are ordered by time, event id and line. The pair of id and line is unique, so arrival order never matters.
 /// </remarks>
 /// <param name="AtMs">Event time, milliseconds since 1970, not negative.</param>
 /// <param name="Id">Event id.</param>
 /// <param name="Line">Line within the event, 0 to 9,999.</param>
-/// <param name="Text">What is carried along; null if nothing is.</param>
+/// <param name="Text">The value, or null if there is none.</param>
 public readonly record struct Register(long AtMs, Guid Id, int Line, string? Text)
     : IComparable<Register>
 {
@@ -24,7 +24,7 @@ public readonly record struct Register(long AtMs, Guid Id, int Line, string? Tex
     public static Register Greater(Register left, Register right) => left.CompareTo(right) >= 0 ? left : right;
 
     /// <summary>Reads what <see cref="Encode"/> wrote, as UTF-8.</summary>
-    /// <exception cref="FormatException">It is something else.</exception>
+    /// <exception cref="FormatException">The bytes are not an encoded register.</exception>
     public static Register Decode(ReadOnlySpan<byte> encoded)
     {
         if (encoded.Length < HeadLength)
@@ -44,7 +44,9 @@ public readonly record struct Register(long AtMs, Guid Id, int Line, string? Tex
         return new Register(at, id, line, rest.IsEmpty ? null : Encoding.UTF8.GetString(rest));
     }
 
-    /// <summary>A text whose bytes order as registers do: what Redis stores and compares.</summary>
+    /// <summary>
+    /// Encodes the register as text whose byte order matches register order, so that Redis can compare it.
+    /// </summary>
     public string Encode() => string.Create(
         CultureInfo.InvariantCulture, $"{AtMs:D15}{Id:N}{Line:D4}{Text}");
 

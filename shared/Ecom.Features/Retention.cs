@@ -3,20 +3,24 @@ using System.Text;
 
 namespace Ecom.Features;
 
-/// <summary>How long what a definition holds is kept, counted back from the newest event of the entity.</summary>
-/// <param name="TilesMs">By level, milliseconds; 0 where the definition has no tiles.</param>
-/// <param name="MembersMs">Of members of a distinct count, milliseconds.</param>
+/// <summary>How long a definition's data is retained, counted back from the entity's newest event.</summary>
+/// <param name="TilesMs">
+/// The retention of tiles by level, in milliseconds. It is 0 for levels that the definition does not use.
+/// </param>
+/// <param name="MembersMs">The retention of a distinct count's members, in milliseconds.</param>
 internal sealed record Retention(long[] TilesMs, long MembersMs)
 {
     /// <summary>The letters of tile levels in stored fields.</summary>
     public const string Letters = "mhdl";
 
-    /// <summary>The age from which nothing of an event is kept, milliseconds.</summary>
+    /// <summary>The age in milliseconds beyond which nothing of an event is retained.</summary>
     public long ReachMs => TilesMs.Index()
         .Select(level => level.Item == 0 ? 0 : level.Item + Tiles.LengthMs((TileLevel)level.Index))
         .Append(MembersMs).Max();
 
-    /// <summary>Those of some levels, shortest first, that still keep the tile of an event at an instant.</summary>
+    /// <summary>
+    /// Returns those of the given levels, shortest first, that still retain an event's tile at the given instant.
+    /// </summary>
     public ReadOnlySpan<TileLevel> Reaching(ReadOnlySpan<TileLevel> levels, long eventMs, long nowMs)
     {
         while (levels is [var level, .. var longer]
@@ -40,8 +44,8 @@ internal sealed record Retention(long[] TilesMs, long MembersMs)
     }
 
     /// <summary>
-    /// <c>name m60000:7260000 s1:612000000;</c> for each definition: letter, length and retention of its tiles, and of
-    /// its members (s).
+    /// Encodes each definition as <c>name m60000:7260000 s1:612000000;</c> with the letter, length and retention of its
+    /// tiles and of its members (s).
     /// </summary>
     public static string Encode(FeatureDefinition[] definitions, Retention[] retentions)
     {

@@ -1,40 +1,40 @@
 namespace Ecom.Features;
 
-/// <summary>The events that features are made of.</summary>
-/// <remarks>An order or refund gives one event for the whole and one for each of its lines.</remarks>
+/// <summary>The kinds of event that features are computed from.</summary>
+/// <remarks>An order or refund produces one event for itself and one for each of its lines.</remarks>
 public enum ShopEventKind
 {
-    /// <summary>Product page seen.</summary>
+    /// <summary>A product page was viewed.</summary>
     ProductViewed,
 
-    /// <summary>Product clicked in a list.</summary>
+    /// <summary>A product was clicked in a list.</summary>
     ProductClicked,
 
-    /// <summary>Product put into the cart.</summary>
+    /// <summary>A product was added to the cart.</summary>
     ProductAdded,
 
-    /// <summary>Product taken out of the cart.</summary>
+    /// <summary>A product was removed from the cart.</summary>
     ProductRemoved,
 
-    /// <summary>Product put on the wish list.</summary>
+    /// <summary>A product was added to the wish list.</summary>
     ProductWished,
 
-    /// <summary>Product rated.</summary>
+    /// <summary>A product was rated.</summary>
     ProductReviewed,
 
-    /// <summary>Any page seen.</summary>
+    /// <summary>A page was viewed.</summary>
     PageViewed,
 
-    /// <summary>Searched the shop.</summary>
+    /// <summary>The shop was searched.</summary>
     Searched,
 
-    /// <summary>List or category page seen.</summary>
+    /// <summary>A list or category page was viewed.</summary>
     ListViewed,
 
-    /// <summary>Cart seen.</summary>
+    /// <summary>The cart was viewed.</summary>
     CartViewed,
 
-    /// <summary>Checkout begun.</summary>
+    /// <summary>A checkout was started.</summary>
     CheckoutStarted,
 
     /// <summary>A recommended product was shown.</summary>
@@ -43,7 +43,7 @@ public enum ShopEventKind
     /// <summary>A recommended product was clicked.</summary>
     RecommendationClicked,
 
-    /// <summary>An order as a whole.</summary>
+    /// <summary>An order was placed.</summary>
     OrderPlaced,
 
     /// <summary>One line of an order.</summary>
@@ -52,34 +52,34 @@ public enum ShopEventKind
     /// <summary>An order was cancelled.</summary>
     OrderCancelled,
 
-    /// <summary>A refund as a whole.</summary>
+    /// <summary>A refund was issued.</summary>
     OrderRefunded,
 
     /// <summary>One line of a refund.</summary>
     ProductReturned,
 
-    /// <summary>Somebody tried to pay.</summary>
+    /// <summary>A payment was attempted.</summary>
     PaymentAttempted,
 
     /// <summary>A payment was disputed; counts from the moment the dispute arrived.</summary>
     PaymentDisputed,
 
-    /// <summary>An anonymous id turned out to belong to a customer.</summary>
+    /// <summary>An anonymous id was linked to a customer.</summary>
     CustomerIdentified,
 
     /// <summary>A product was added or changed.</summary>
     ProductChanged,
 
-    /// <summary>A payment turned out to be genuine; counts from the moment that was known.</summary>
+    /// <summary>A payment was confirmed as genuine. It counts from the time that became known.</summary>
     PaymentCleared,
 
-    /// <summary>Product taken off the wish list.</summary>
+    /// <summary>A product was removed from the wish list.</summary>
     ProductUnwished,
 
-    /// <summary>An event of the shop's own, by its name.</summary>
+    /// <summary>A custom event, identified by its name.</summary>
     CustomEvent,
 
-    /// <summary>One product that a payment is for.</summary>
+    /// <summary>One line of a payment's goods.</summary>
     ProductPaidFor,
 }
 
@@ -140,7 +140,7 @@ public enum EventField
     /// <summary>Hash of the shipping address (text).</summary>
     ShippingAddress,
 
-    /// <summary>"true" or "false": whether the processor took the payment (text).</summary>
+    /// <summary>Whether the processor accepted the payment, as "true" or "false" (text).</summary>
     Succeeded,
 
     /// <summary>Money in minor units of the shop's base currency (number).</summary>
@@ -158,43 +158,42 @@ public enum EventField
     /// <summary>Rating in hundredths: 100 to 500 (number).</summary>
     Rating,
 
-    /// <summary>"true" or "false": whether the amount is small, as of a voucher (text).</summary>
+    /// <summary>Whether the amount is small, like that of a voucher, as "true" or "false" (text).</summary>
     IsSmall,
 
-    /// <summary>What it would have cost without its discount (number).</summary>
+    /// <summary>The amount before discounts (number).</summary>
     ListAmount,
 
-    /// <summary>What it costs the shop (number).</summary>
+    /// <summary>The shop's cost (number).</summary>
     Cost,
 
-    /// <summary>Code that lowered the price (text).</summary>
+    /// <summary>The coupon code (text).</summary>
     Coupon,
 
-    /// <summary>Name of an event of the shop's own (text).</summary>
+    /// <summary>The name of a custom event (text).</summary>
     Name,
 }
 
-/// <summary>One thing that happened, flat: the only input of the engine, online and offline.</summary>
+/// <summary>A flattened event. It is the only input of the feature engine, both online and offline.</summary>
 /// <remarks>Made from contract messages by <see cref="ShopEvents"/>, or read from the event history.</remarks>
 public sealed record ShopEvent
 {
     /// <summary>The id of the one <see cref="EntityKind.Shop"/>.</summary>
     public const string Shop = "shop";
 
-    /// <summary>What happened.</summary>
+    /// <summary>The kind of event.</summary>
     public required ShopEventKind Kind { get; init; }
 
     /// <summary>Id of the contract event it came from.</summary>
     public required Guid Id { get; init; }
 
     /// <summary>
-    /// 0 for a whole event; 1, 2, … for the lines of an order or refund. Unique together with the id.
+    /// The line number: 0 for the event itself, and from 1 for the lines of an order or refund. It is unique together
+    /// with the id.
     /// </summary>
     public int Line { get; init; }
 
-    /// <summary>
-    /// Event time in milliseconds since 1970, UTC. Finer times are cut off, so that every store agrees.
-    /// </summary>
+    /// <summary>The event time in Unix milliseconds. Finer precision is truncated, so that all stores agree.</summary>
     public required long AtMs { get; init; }
 
     /// <summary>Known customer; null while anonymous.</summary>
@@ -203,31 +202,31 @@ public sealed record ShopEvent
     /// <summary>Anonymous id; null if none.</summary>
     public string? Anonymous { get; init; }
 
-    /// <summary>Product; null if it is about none.</summary>
+    /// <summary>The product id, or null if there is none.</summary>
     public string? Product { get; init; }
 
-    /// <summary>Name of an event of the shop's own; null for everything else.</summary>
+    /// <summary>The name of a custom event, or null for other events.</summary>
     public string? Name { get; init; }
 
     /// <summary>Order, refund or payment number; null if it has none.</summary>
     public string? Reference { get; init; }
 
-    /// <summary>The order that a refund is of; null if not stated, and for everything else.</summary>
+    /// <summary>The id of the refunded order. Null if it was not provided or the event is not a refund.</summary>
     public string? Order { get; init; }
 
-    /// <summary>Category path; null if not stated.</summary>
+    /// <summary>The category path, or null if not provided.</summary>
     public string? Category { get; init; }
 
-    /// <summary>Session; null if not stated.</summary>
+    /// <summary>The session id, or null if not provided.</summary>
     public string? Session { get; init; }
 
-    /// <summary>Device; null if not stated.</summary>
+    /// <summary>The device id, or null if not provided.</summary>
     public string? Device { get; init; }
 
-    /// <summary>Hash of the IP address; null if not stated.</summary>
+    /// <summary>The hash of the IP address, or null if not provided.</summary>
     public string? Ip { get; init; }
 
-    /// <summary>Hash of the network; null if not stated.</summary>
+    /// <summary>The hash of the network, or null if not provided.</summary>
     public string? IpNetwork { get; init; }
 
     /// <summary>Country of the IP address; null if unknown.</summary>
@@ -236,7 +235,7 @@ public sealed record ShopEvent
     /// <summary>Hash of the card; null if there is none.</summary>
     public string? Card { get; init; }
 
-    /// <summary>Merchant or card terminal that takes the payment; null if the shop has but one.</summary>
+    /// <summary>The merchant or card terminal that receives the payment, or null if the shop has only one.</summary>
     public string? Terminal { get; init; }
 
     /// <summary>Country of the card's issuer; null if unknown.</summary>
@@ -267,24 +266,31 @@ public sealed record ShopEvent
     public string? CardFunding { get; init; }
 
     /// <summary>
-    /// What the bank said of the billing address: "match", "partial", "mismatch", "unchecked"; null if unknown.
+    /// The result of the billing address check: "match", "partial", "mismatch" or "unchecked". Null if unknown.
     /// </summary>
     public string? AddressCheck { get; init; }
 
-    /// <summary>What the bank said of the card's code: "match", "mismatch", "unchecked"; null if unknown.</summary>
+    /// <summary>The result of the security code check: "match", "mismatch" or "unchecked". Null if unknown.</summary>
     public string? CodeCheck { get; init; }
 
-    /// <summary>3-D Secure: "authenticated", "attempted", "failed", "unavailable"; null if it was not asked.</summary>
+    /// <summary>
+    /// The result of 3-D Secure: "authenticated", "attempted", "failed" or "unavailable". Null if it was not requested.
+    /// </summary>
     public string? Authentication { get; init; }
 
-    /// <summary>Minor units of the base currency that a payment has for gift cards; null if not stated.</summary>
+    /// <summary>
+    /// The part of a payment that buys gift cards, in minor units of the base currency. Null if not provided.
+    /// </summary>
     public long? GiftCards { get; init; }
 
-    /// <summary>Whether the processor took the payment; null if unknown or not a payment.</summary>
+    /// <summary>
+    /// Whether the processor accepted the payment. Null if it is unknown or the event is not a payment.
+    /// </summary>
     public bool? Succeeded { get; init; }
 
     /// <summary>
-    /// Minor units of the base currency: the order's, line's (units × price), refund's or payment's; null if none.
+    /// The amount of the order, line (units × price), refund or payment, in minor units of the base currency. Null if
+    /// there is none.
     /// </summary>
     public long? Amount { get; init; }
 
@@ -294,19 +300,21 @@ public sealed record ShopEvent
     public long? LogAmount => Amount is >= 0 and var amount ? (long)Math.Round(1000 * Math.Log(1.0 + amount)) : null;
 
     /// <summary>
-    /// Minor units of the base currency: a line's (units × price without discount); null if not stated.
+    /// A line's amount before discounts (units × list price), in minor units of the base currency. Null if not
+    /// provided.
     /// </summary>
     public long? ListAmount { get; init; }
 
     /// <summary>
-    /// Minor units of the base currency: what a line (units × cost) or a product costs the shop; null if not stated.
+    /// The shop's cost of a line (units × cost) or a product, in minor units of the base currency. Null if not
+    /// provided.
     /// </summary>
     public long? Cost { get; init; }
 
-    /// <summary>Code that lowered the price of a line, or the codes of an order with commas; null if none.</summary>
+    /// <summary>A line's coupon code, or an order's codes separated by commas. Null if there is none.</summary>
     public string? Coupon { get; init; }
 
-    /// <summary>Units; null if it is about none.</summary>
+    /// <summary>The number of units, or null if it does not apply.</summary>
     public long? Quantity { get; init; }
 
     /// <summary>Rating in hundredths, 100 to 500; null if it is not a review.</summary>
@@ -315,11 +323,13 @@ public sealed record ShopEvent
     /// <summary>Part of a history import.</summary>
     public bool Backfill { get; init; }
 
-    /// <summary>Takes an event of the same kind and time back: it counts -1, and changes nothing but counts.</summary>
+    /// <summary>
+    /// Whether this retracts an event of the same kind and time. It counts as -1 and affects only counts.
+    /// </summary>
     public bool TakesBack { get; init; }
 
     /// <summary>
-    /// The greatest small amount, in minor units of the base currency: whoever tests cards buys no more.
+    /// The largest amount that counts as small, in minor units of the base currency. Card testers do not spend more.
     /// </summary>
     public long SmallAmount { get; init; } = 2_000;
 
@@ -364,8 +374,8 @@ public sealed record ShopEvent
         _ => null,
     };
 
-    /// <summary>The entity of a kind that this event belongs to; null if it names none.</summary>
-    /// <remarks>An event of a known customer belongs to the customer only, never to its browser too.</remarks>
+    /// <summary>Returns the id of the event's entity of the given kind, or null if it has none.</summary>
+    /// <remarks>An event of a known customer belongs only to the customer, not to its browser.</remarks>
     public string? EntityId(EntityKind kind) => kind switch
     {
         EntityKind.Customer => Customer,

@@ -7,21 +7,21 @@ using Ecom.Contracts.Payments;
 
 namespace Ecom.Features;
 
-/// <summary>Makes engine events of contract messages: the one place that maps fields.</summary>
-/// <remarks>Robots' events give nothing: they train and count nothing.</remarks>
+/// <summary>Converts contract messages to engine events. This is the only place that maps their fields.</summary>
+/// <remarks>Bot events produce no engine events, so they are excluded from training and counts.</remarks>
 public static class ShopEvents
 {
     private const string WishWithdrawn = "Product Removed from Wishlist";
     private static readonly Source _noSource = new();
 
-    /// <summary>The events of one message, robots' left out, in the message's order.</summary>
+    /// <summary>Converts a message's interactions in order, skipping those of bots.</summary>
     public static IReadOnlyList<ShopEvent> From(InteractionsRecorded message)
     {
         ArgumentNullException.ThrowIfNull(message);
         return [.. message.Interactions.SelectMany(From)];
     }
 
-    /// <summary>One event, or none for a robot.</summary>
+    /// <summary>Converts an interaction to one event, or to none for a bot.</summary>
     public static IReadOnlyList<ShopEvent> From(Interaction interaction)
     {
         ArgumentNullException.ThrowIfNull(interaction);
@@ -43,14 +43,14 @@ public static class ShopEvents
             ];
     }
 
-    /// <summary>The events of the shop's own in one message, robots' left out, in the message's order.</summary>
+    /// <summary>Converts a message's custom events in order, skipping those of bots.</summary>
     public static IReadOnlyList<ShopEvent> From(CustomEventsRecorded message)
     {
         ArgumentNullException.ThrowIfNull(message);
         return [.. message.Events.Where(custom => !custom.Source.IsBot).Select(From)];
     }
 
-    /// <summary>The order, then its lines.</summary>
+    /// <summary>Converts an order to one event followed by one per line.</summary>
     public static IReadOnlyList<ShopEvent> From(OrderPlaced message)
     {
         ArgumentNullException.ThrowIfNull(message);
@@ -73,7 +73,7 @@ public static class ShopEvents
         return [whole, .. Lines(whole, ShopEventKind.ProductBought, message.Lines)];
     }
 
-    /// <summary>The cancellation.</summary>
+    /// <summary>Converts a cancellation to one event.</summary>
     public static IReadOnlyList<ShopEvent> From(OrderCancelled message)
     {
         ArgumentNullException.ThrowIfNull(message);
@@ -88,7 +88,7 @@ public static class ShopEvents
         ];
     }
 
-    /// <summary>The refund, then its lines. Amounts and units are positive.</summary>
+    /// <summary>Converts a refund to one event followed by one per line. Amounts and units are positive.</summary>
     public static IReadOnlyList<ShopEvent> From(OrderRefunded message)
     {
         ArgumentNullException.ThrowIfNull(message);
@@ -105,7 +105,9 @@ public static class ShopEvents
         return [whole, .. Lines(whole, ShopEventKind.ProductReturned, message.Lines)];
     }
 
-    /// <summary>The attempt, then what it pays for; nothing for a robot.</summary>
+    /// <summary>
+    /// Converts a payment attempt to one event followed by one per line of goods, or to none for a bot.
+    /// </summary>
     public static IReadOnlyList<ShopEvent> From(PaymentAttempted message)
     {
         ArgumentNullException.ThrowIfNull(message);
@@ -118,8 +120,8 @@ public static class ShopEvents
         return [whole, .. Lines(whole, ShopEventKind.ProductPaidFor, message.Goods)];
     }
 
-    /// <summary>The dispute, with the entities of the payment it is about.</summary>
-    /// <param name="dispute">The dispute; its time is when the label counts from.</param>
+    /// <summary>Converts a dispute to an event that has the entities of the disputed payment.</summary>
+    /// <param name="dispute">The dispute. The label applies from its time.</param>
     /// <param name="payment">The engine event of the disputed payment.</param>
     public static IReadOnlyList<ShopEvent> From(PaymentDisputed dispute, ShopEvent payment)
     {
@@ -139,7 +141,8 @@ public static class ShopEvents
     }
 
     /// <summary>
-    /// The identification; links the anonymous id to the customer. Robots' too: it is a fact about ids.
+    /// Converts an identification, which links the anonymous id to the customer. Bots are included, because the link is
+    /// a fact about ids.
     /// </summary>
     public static IReadOnlyList<ShopEvent> From(CustomerIdentified message)
     {
@@ -158,7 +161,7 @@ public static class ShopEvents
         ];
     }
 
-    /// <summary>The change, with list price as amount and stock as quantity.</summary>
+    /// <summary>Converts a product change, with the list price as amount and the stock as quantity.</summary>
     public static IReadOnlyList<ShopEvent> From(ProductChanged message)
     {
         ArgumentNullException.ThrowIfNull(message);

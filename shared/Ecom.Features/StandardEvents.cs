@@ -41,7 +41,7 @@ public static class StandardEvents
         "Coupon Denied", "Coupon Removed", "Product Shared", "Cart Shared", "Product Removed from Wishlist",
     ];
 
-    /// <summary>The standard names of the events of Google Analytics 4.</summary>
+    /// <summary>Maps the event names of Google Analytics 4 to standard names.</summary>
     public static IReadOnlyDictionary<string, string> GoogleNames { get; } = new Dictionary<string, string>
     {
         ["view_item"] = "Product Viewed",

@@ -2,34 +2,33 @@ using System.Globalization;
 
 namespace Ecom.Features;
 
-/// <summary>How a field of a stored state takes a delta.</summary>
+/// <summary>How a delta is merged into a field of a stored state.</summary>
 internal enum FieldMerge
 {
     /// <summary>64-bit integers are added.</summary>
     Add,
 
-    /// <summary>The greater text, byte by byte, stays.</summary>
+    /// <summary>The greater text, compared byte by byte, is kept.</summary>
     Greatest,
 
-    /// <summary>The greater number stays; below 2^53.</summary>
+    /// <summary>The greater number is kept. Values must be below 2^53.</summary>
     Highest,
 }
 
 /// <summary>One field of a stored state.</summary>
 internal readonly record struct StateField(string Name, FieldMerge Merge, string Value);
 
-/// <summary>States as the fields of a hash.</summary>
+/// <summary>Encodes states as the fields of a Redis hash.</summary>
 /// <remarks>
-/// <c>name:n:d20417</c> count, <c>name:s:h489999</c> sum, <c>name:x:m29399999</c> extreme (level letter and tile
-/// number), <c>name:m:member</c> member with its newest time, <c>name:t</c> time of the newest event, <c>name:z</c>
-/// last value, <c>~newest</c> newest event time,
-/// <c>~link:m:id</c> a customer's anonymous id or a visitor's customer.
-/// The names of definitions hold no colon, so the second colon ends the head.
-/// Fields of definitions that the set does not know are passed over.
+/// The fields are <c>name:n:d20417</c> for a count, <c>name:s:h489999</c> for a sum and <c>name:x:m29399999</c> for an
+/// extreme (each with level letter and tile number), <c>name:m:member</c> for a member's newest time, <c>name:t</c> for
+/// the time of the definition's newest event, <c>name:z</c> for the last value, <c>~newest</c> for the entity's newest
+/// event time, and <c>~link:m:id</c> for a customer's anonymous id or a visitor's customer. Definition names contain no
+/// colon, so the second colon ends the prefix. Fields of unknown definitions are skipped.
 /// </remarks>
 internal static class StateCodec
 {
-    /// <summary>The form of the fields: another one needs a rebuild.</summary>
+    /// <summary>The version of the field format. Changing it requires a rebuild.</summary>
     public const int Format = 3;
 
     public const string NewestField = "~newest";

@@ -6,9 +6,11 @@ namespace Ecom.Features;
 /// <summary>Reads the fields that <see cref="StateCodec"/> writes back into a state.</summary>
 internal static class StateDecoder
 {
-    /// <summary>Takes one stored field, as UTF-8: a read decodes hundreds, so none becomes a string.</summary>
-    /// <remarks>After the last one, <see cref="EntityState.Prune"/> leaves out what no read can reach.</remarks>
-    /// <exception cref="FormatException">A field is none that <see cref="StateCodec"/> writes.</exception>
+    /// <summary>
+    /// Decodes one stored field from UTF-8. A read decodes hundreds of fields, so they are not converted to strings.
+    /// </summary>
+    /// <remarks>After the last field, call <see cref="EntityState.Prune"/> to drop expired data.</remarks>
+    /// <exception cref="FormatException">The field is not one that <see cref="StateCodec"/> writes.</exception>
     public static void Decode(EntityState state, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)
     {
         if (name[..1].SequenceEqual("~"u8))

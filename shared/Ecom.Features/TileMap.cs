@@ -2,18 +2,20 @@ using System.Collections;
 
 namespace Ecom.Features;
 
-/// <summary>Values by tile, each level in the order of time: a window is one stretch of two arrays.</summary>
+/// <summary>
+/// Maps tiles to values. Each level is sorted by time, so a window is one contiguous range of two arrays.
+/// </summary>
 /// <remarks>
-/// Adding at the end, as live events do, is constant; anywhere else it moves what is later. Not thread-safe.
+/// Appending, as live events do, takes constant time. Inserting elsewhere shifts the later tiles. Not thread-safe.
 /// </remarks>
 internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
     where T : struct
 {
     private readonly Level[] _levels = new Level[Tiles.LevelCount];
 
-    /// <summary>The value of a tile, to be read and written; valid until the map changes next.</summary>
-    /// <param name="tile">The tile; it is made if it is not there.</param>
-    /// <param name="isNew">Whether it was made, with the default value.</param>
+    /// <summary>Returns a writable reference to a tile's value. It is valid until the map next changes.</summary>
+    /// <param name="tile">The tile, which is created if it does not exist.</param>
+    /// <param name="isNew">Whether the tile was created, with the default value.</param>
     public ref T At(Tile tile, out bool isNew)
     {
         ref var level = ref _levels[(int)tile.Level];
@@ -34,7 +36,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
         return ref level.Values![position];
     }
 
-    /// <summary>The contents of the tiles of a level from one to another, both included.</summary>
+    /// <summary>Returns the tiles of a level in an inclusive range of indexes.</summary>
     public Stretch Within(TileLevel name, long first, long last)
     {
         ref var level = ref _levels[(int)name];
@@ -50,7 +52,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
             : new Stretch(level.Indexes.AsSpan(begin, end - begin), level.Values.AsSpan(begin, end - begin));
     }
 
-    /// <summary>Drops the tiles of a level before one.</summary>
+    /// <summary>Drops the tiles of a level before the given index.</summary>
     public void DropBefore(TileLevel name, long first)
     {
         ref var level = ref _levels[(int)name];
@@ -66,7 +68,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
         Array.Clear(level.Values!, level.Count, dropped);
     }
 
-    /// <summary>All tiles, level by level, in the order of time.</summary>
+    /// <summary>Enumerates all tiles, level by level, in time order.</summary>
     public IEnumerator<KeyValuePair<Tile, T>> GetEnumerator()
     {
         for (var name = 0; name < _levels.Length; name++)
@@ -100,7 +102,7 @@ internal sealed class TileMap<T> : IEnumerable<KeyValuePair<Tile, T>>
         level.Count++;
     }
 
-    /// <summary>Tiles next to each other in time, and their values.</summary>
+    /// <summary>A range of tiles in time order, with their values.</summary>
     public readonly ref struct Stretch(ReadOnlySpan<long> indexes, ReadOnlySpan<T> values)
     {
         /// <summary>Numbers of the tiles, ascending.</summary>

@@ -16,34 +16,36 @@ public enum TileLevel
     Month,
 }
 
-/// <summary>How the length of tiles follows from the length of windows.</summary>
+/// <summary>How the tile length is chosen for a window length.</summary>
 public enum Tiling
 {
     /// <summary>Minutes for windows up to one hour, hours up to two days, days beyond.</summary>
     Plain,
 
     /// <summary>
-    /// Minutes for windows up to one hour, hours up to seven days, days up to 60, thirty days beyond: a week to the
-    /// hour, and a year of an entity that is busy every day in thirteen tiles.
+    /// Minutes for windows up to one hour, hours up to seven days, days up to 60 days, and thirty days beyond. A week
+    /// is accurate to the hour, and a year of daily activity takes thirteen tiles.
     /// </summary>
     Graded,
 }
 
-/// <summary>Event-time tiles, and what a window covers in them: one rule online and offline.</summary>
+/// <summary>
+/// Defines event-time tiles and which of them a window covers. The same rule applies online and offline.
+/// </summary>
 /// <remarks>
 /// <para>
-/// A window of length w read at instant t covers the whole tiles from the one that holds t − w to the one that holds t.
-/// So an event of the last w is never missed, and nothing older than w plus one tile counts: "1 hour" is 60 to 61
-/// minutes, "1 day" 24 to 25 hours, "30 days" the 30 days before today and today.
+/// A window of length w read at instant t covers all tiles from the one that contains t − w to the one that contains t.
+/// An event within the last w is therefore never missed, and nothing older than w plus one tile counts: "1 hour" is 60
+/// to 61 minutes, "1 day" is 24 to 25 hours, and "30 days" is today and the 30 days before.
 /// </para>
 /// <para>
-/// Distinct counts, last values and times since keep their event times and are exact: an event counts from t − w on,
-/// inclusive.
+/// Distinct counts, last values and time-since features keep their event times and are exact: an event counts from t −
+/// w, inclusive.
 /// </para>
 /// <para>
-/// Tiles that no window of their definition reaches are dropped after a margin, counted from the newest event of the
-/// entity: one hour for minutes, one day for hours, seven days for the others and for members of distinct counts. An
-/// event that is later than that changes nothing.
+/// Tiles outside all windows of their definition are dropped after a margin, counted from the entity's newest event.
+/// The margin is one hour for minute tiles, one day for hour tiles, and seven days for other tiles and for members of
+/// distinct counts. An event that arrives later than that has no effect.
 /// </para>
 /// </remarks>
 public static class Tiles
@@ -63,19 +65,20 @@ public static class Tiles
         7 * TimeSpan.MillisecondsPerDay,
     ];
 
-    /// <summary>How many levels there are.</summary>
+    /// <summary>The number of tile levels.</summary>
     internal static int LevelCount => _lengths.Length;
 
     /// <summary>Length of a tile in milliseconds.</summary>
     public static long LengthMs(TileLevel level) => _lengths[(int)level];
 
-    /// <summary>How long before the newest event of its entity a tile is kept, in milliseconds.</summary>
-    /// <param name="level">Its length.</param>
+    /// <summary>Returns how long a tile is retained, in milliseconds before its entity's newest event.</summary>
+    /// <param name="level">The tile's level.</param>
     /// <param name="window">The longest window that it serves.</param>
     public static long KeptMs(TileLevel level, TimeSpan window) =>
         (long)window.TotalMilliseconds + _lengths[(int)level] + _margins[(int)level];
 
-    /// <summary>How long before the newest event of its entity a member of a distinct count is kept, in milliseconds.
+    /// <summary>
+    /// Returns how long a member of a distinct count is retained, in milliseconds before its entity's newest event.
     /// </summary>
     /// <param name="window">The longest window of the count.</param>
     public static long MembersKeptMs(TimeSpan window) =>
@@ -88,16 +91,16 @@ public static class Tiles
         : tiling == Tiling.Graded && window > TimeSpan.FromDays(60) ? TileLevel.Month
         : TileLevel.Day;
 
-    /// <summary>Number of the tile that holds an instant; tile 0 begins in 1970.</summary>
+    /// <summary>Returns the index of the tile that contains an instant. Tile 0 starts at the Unix epoch.</summary>
     public static long IndexOf(TileLevel level, long atMs) =>
         Math.DivRem(atMs, _lengths[(int)level]) is var (whole, rest) && rest < 0 ? whole - 1 : whole;
 }
 
-/// <summary>One tile.</summary>
-/// <param name="Level">Its length.</param>
-/// <param name="Index">Its number, from 1970.</param>
+/// <summary>A fixed interval of event time over which events are aggregated.</summary>
+/// <param name="Level">The level, which determines its length.</param>
+/// <param name="Index">Its index, counted from the Unix epoch.</param>
 public readonly record struct Tile(TileLevel Level, long Index)
 {
-    /// <summary>The tile of a level that holds an instant.</summary>
+    /// <summary>Returns the tile of a level that contains an instant.</summary>
     public static Tile Holding(TileLevel level, long atMs) => new(level, Tiles.IndexOf(level, atMs));
 }

@@ -1,9 +1,9 @@
 namespace Ecom.Import;
 
-/// <summary>How many letters must be put in, left out or changed to make one word of another.</summary>
+/// <summary>Counts the insertions, deletions and substitutions needed to turn one word into another.</summary>
 public static class EditDistance
 {
-    /// <summary>Levenshtein's distance; upper and lower case are alike.</summary>
+    /// <summary>Computes the case-insensitive Levenshtein distance.</summary>
     public static int Between(string one, string other)
     {
         var above = Enumerable.Range(0, other.Length + 1).ToArray();

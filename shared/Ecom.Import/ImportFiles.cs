@@ -1,16 +1,16 @@
 namespace Ecom.Import;
 
-/// <summary>Writes an import's files whole or not at all, and says what to do when the disk is full.</summary>
+/// <summary>Writes an import's files atomically and reports a full disk with advice.</summary>
 public static class ImportFiles
 {
     // ENOSPC and EDQUOT.
     private const int NoSpace = 28;
     private const int NoQuota = 122;
 
-    /// <summary>Replaces a file, for its owner's eyes only: it may name customers.</summary>
-    /// <param name="path">The file; it stays as it was if writing fails.</param>
+    /// <summary>Replaces a file. Only the owner can read it, because it may contain customer data.</summary>
+    /// <param name="path">The file, which is unchanged if writing fails.</param>
     /// <param name="write">Writes the content, and leaves the stream open.</param>
-    /// <param name="option">The option that names another place, if there is one.</param>
+    /// <param name="option">The command option that selects another location, if any.</param>
     public static void Replace(string path, Action<Stream> write, string? option = null) => Write(path, option, () =>
     {
         Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
@@ -44,7 +44,7 @@ public static class ImportFiles
         Append(file, content);
     });
 
-    /// <summary>Adds everything or nothing: after half a record, those that follow would be misread.</summary>
+    /// <summary>Appends all bytes or none, because a partial record would corrupt the following ones.</summary>
     public static void Append(Stream file, byte[] content)
     {
         var length = file.Length;
@@ -59,10 +59,10 @@ public static class ImportFiles
         }
     }
 
-    /// <param name="path">What is written.</param>
-    /// <param name="option">The option that names another place, if there is one.</param>
-    /// <param name="write">Writes it.</param>
-    /// <exception cref="SetupException">It cannot be written; says what to do.</exception>
+    /// <param name="path">The path to write.</param>
+    /// <param name="option">The command option that selects another location, if any.</param>
+    /// <param name="write">Performs the write.</param>
+    /// <exception cref="SetupException">The write failed. The message suggests a remedy.</exception>
     public static void Write(string path, string? option, Action write)
     {
         try

@@ -1,6 +1,6 @@
 namespace Ecom.Import;
 
-/// <summary>Something outside the program is not as needed; the message says what to do about it.</summary>
+/// <summary>A problem with the environment or the user's input. The message says how to fix it.</summary>
 public sealed class SetupException : Exception
 {
     public SetupException(string message)

@@ -6,24 +6,24 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules;
 
-/// <summary>Rules over the features of one host: reads them, checks them, makes them ready to judge.</summary>
+/// <summary>Parses, checks and compiles rules over the features of one host.</summary>
 /// <remarks>
-/// What a user writes never throws: what is wrong comes back as diagnostics with places. No rule runs code other than
-/// the functions of the language. docs/reference/rules.md has types and what missing values mean.
+/// User input never causes an exception: errors are returned as diagnostics with positions. A rule can run no code
+/// other than the built-in functions. docs/reference/rules.md describes the types and missing values.
 /// </remarks>
-/// <param name="schema">The features that rules can name.</param>
-/// <param name="limits">How large and expensive a rule may be; by default <see cref="RuleLimits.Default"/>.</param>
+/// <param name="schema">The features that rules can use.</param>
+/// <param name="limits">The limits on a rule's size and cost. The default is <see cref="RuleLimits.Default"/>.</param>
 public sealed class RuleLanguage(FeatureSchema schema, RuleLimits? limits = null)
 {
     private readonly RuleLimits _limits = limits ?? RuleLimits.Default;
 
-    /// <summary>The features that rules can name.</summary>
+    /// <summary>The features that rules can use.</summary>
     public FeatureSchema Schema => schema;
 
-    /// <summary>Reads, checks and compiles the text form.</summary>
+    /// <summary>Parses, checks and compiles a rule in text form.</summary>
     /// <param name="text">The rule.</param>
-    /// <param name="rule">The rule, ready to judge; null if something is wrong with it.</param>
-    /// <param name="diagnostics">What is wrong, in the order of the text; empty if nothing.</param>
+    /// <param name="rule">The compiled rule, or null if it is invalid.</param>
+    /// <param name="diagnostics">The errors in source order. Empty if there are none.</param>
     public bool TryCompile(
         string text, [NotNullWhen(true)] out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics)
     {
@@ -37,11 +37,11 @@ public sealed class RuleLanguage(FeatureSchema schema, RuleLimits? limits = null
         return TryCompile(expression, out rule, out diagnostics);
     }
 
-    /// <summary>Reads, checks and compiles the JSON form.</summary>
+    /// <summary>Parses, checks and compiles a rule in JSON form.</summary>
     /// <param name="json">The rule.</param>
-    /// <param name="rule">The rule, ready to judge; null if something is wrong with it.</param>
+    /// <param name="rule">The compiled rule, or null if it is invalid.</param>
     /// <param name="diagnostics">
-    /// What is wrong: with a path if it is not a rule, else with places in the text form.
+    /// The errors. They have a JSON path if the structure is invalid, and otherwise positions in the text form.
     /// </param>
     public bool TryCompile(
         JsonElement json, [NotNullWhen(true)] out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics)

@@ -15,15 +15,19 @@ using Scalar.AspNetCore;
 
 namespace Ecom.ServiceDefaults;
 
-/// <summary>How every service behaves: the shop, telemetry, health, keys, problem details, API reference.</summary>
+/// <summary>
+/// Configures what all services share: shop settings, telemetry, health checks, API keys, problem details and the API
+/// reference.
+/// </summary>
 public static class ServiceDefaults
 {
     /// <summary>
-    /// Adds what every service has. Call it first, then AddPostgres, AddRedis, AddMessaging as needed.
+    /// Adds the defaults of every service. Call it first, then AddPostgres, AddRedis and AddMessaging as needed.
     /// </summary>
     /// <param name="builder">The service's builder.</param>
-    /// <param name="service">Name of the service, kebab case, for example "feature-store": prefix of its queues and
-    /// keys.</param>
+    /// <param name="service">
+    /// The service's name in kebab case, for example "feature-store". It prefixes the service's queues and keys.
+    /// </param>
     public static WebApplicationBuilder AddServiceDefaults(this WebApplicationBuilder builder, string service)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(service);
@@ -43,22 +47,22 @@ public static class ServiceDefaults
         return builder;
     }
 
-    /// <summary>Adds something that runs in the background and that other parts of the service use.</summary>
+    /// <summary>Adds a hosted service that other components can also inject.</summary>
     public static IServiceCollection AddHosted<T>(this IServiceCollection services)
         where T : class, IHostedService =>
         services.AddSingleton<T>().AddHostedService(provider => provider.GetRequiredService<T>());
 
     /// <summary>
-    /// Maps health, metrics, OpenAPI document and reference page, with AddMessaging also <c>/v1/errors</c>, and puts
-    /// problems, keys, rate limits and body limits before the endpoints.
+    /// Maps health checks, metrics, the OpenAPI document, the reference page and, with AddMessaging, <c>/v1/errors</c>.
+    /// Also adds the middleware for problem details, keys, rate limits and body limits.
     /// </summary>
     /// <remarks>
-    /// Every endpoint needs a key unless it says otherwise; scopes are stated by <c>RequireScope</c>. A GET refuses
-    /// query parameters that it does not declare, but for <see
-    /// cref="QueryParameterExtensions.IgnoreUnknownParameters"/>.
+    /// Every endpoint requires a key unless it opts out, and <c>RequireScope</c> declares its scopes. A GET endpoint
+    /// rejects undeclared query parameters unless it uses
+    /// <see cref="QueryParameterExtensions.IgnoreUnknownParameters"/>.
     /// </remarks>
     /// <param name="app">The service.</param>
-    /// <param name="useBeforeKeys">Adds what must have seen a request before its key is looked for.</param>
+    /// <param name="useBeforeKeys">Adds middleware that must run before authentication.</param>
     public static WebApplication MapServiceDefaults(
         this WebApplication app, Action<IApplicationBuilder>? useBeforeKeys = null)
     {
@@ -90,7 +94,7 @@ public static class ServiceDefaults
     {
         builder.Services.AddOptions<ShopOptions>()
             .Configure<IConfiguration>(ShopFile.Bind)
-            // Services that count money have a setting of their own; without it the shop's counts.
+            // A service's own base currency setting overrides the shop's.
             .PostConfigure<IConfiguration>((shop, configuration) =>
                 shop.BaseCurrency = configuration[$"{service}:BaseCurrency"] ?? shop.BaseCurrency)
             .ValidateOnStart();

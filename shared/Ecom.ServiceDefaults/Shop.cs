@@ -3,31 +3,33 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.ServiceDefaults;
 
-/// <summary>The shop whose events these are, as section <c>Shop</c> of the configuration describes it now.</summary>
+/// <summary>Provides the current shop settings from the <c>Shop</c> configuration section.</summary>
 public sealed class Shop(IOptions<ShopOptions> options)
 {
     private volatile Described _now = new(options.Value);
 
-    /// <summary>Called with a new description before it can be read here.</summary>
+    /// <summary>Raised with the new settings before they take effect.</summary>
     public event Action<ShopOptions>? Changing;
 
-    /// <summary>All that is stated of the shop.</summary>
+    /// <summary>All settings of the shop.</summary>
     public ShopOptions Description => _now.Options;
 
-    /// <summary>Where the shop's days begin.</summary>
+    /// <summary>The time zone that defines the shop's calendar days.</summary>
     public TimeZoneInfo TimeZone => _now.TimeZone;
 
     /// <summary>ISO 4217 code of the currency that all amounts are converted to.</summary>
     public string BaseCurrency => _now.Options.BaseCurrency;
 
-    /// <summary>Digits after the point in the shop's base currency.</summary>
+    /// <summary>The number of decimal places of the shop's base currency.</summary>
     public int MinorDigits => _now.MinorDigits;
 
-    /// <summary>The day of an instant in the shop: what "today", weekdays and sales by day go by.</summary>
+    /// <summary>
+    /// Returns the date of an instant in the shop's time zone. It defines "today", weekdays and daily sales.
+    /// </summary>
     public DateOnly DayOf(DateTimeOffset instant) =>
         DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(instant, TimeZone).DateTime);
 
-    /// <summary>Goes over to another description, which was checked.</summary>
+    /// <summary>Switches to new settings, which must already be validated.</summary>
     internal void Become(ShopOptions description)
     {
         var next = new Described(description);

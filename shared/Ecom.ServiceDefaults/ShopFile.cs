@@ -5,14 +5,14 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.ServiceDefaults;
 
-/// <summary>The file that describes the shop, so that it can change while services run.</summary>
+/// <summary>Reloads the shop's settings file, so that the settings can change while services run.</summary>
 internal sealed partial class ShopFile(
     Shop shop, IOptionsFactory<ShopOptions> read, IConfiguration configuration, ILogger<ShopFile> logger)
     : Follower("the shop's file", TimeSpan.FromSeconds(2), logger)
 {
     private string? _loadedText;
 
-    /// <summary>Fills options from the file, and over it from the configuration itself.</summary>
+    /// <summary>Binds options from the file and then overrides them with values from the configuration.</summary>
     public static void Bind(ShopOptions options, IConfiguration configuration)
     {
         var stated = configuration.GetSection(ShopOptions.Section);
@@ -29,12 +29,12 @@ internal sealed partial class ShopFile(
 
     protected override async Task FollowAsync(CancellationToken cancellation)
     {
-        // The content is compared because a symbolic link keeps its time when its target changes.
+        // The content is compared because a symbolic link keeps its timestamp when its target changes.
         var path = PathIn(configuration);
         var text = File.Exists(path) ? await File.ReadAllTextAsync(path, cancellation) : "{}";
         if (text != _loadedText)
         {
-            // A wrong file keeps failing, so that it is shown; the last right one stays in force.
+            // An invalid file fails on every refresh, so that it is reported. The last valid settings stay in effect.
             shop.Become(read.Create(Options.DefaultName));
             _loadedText = text;
             LogTaken(shop.TimeZone.Id, shop.BaseCurrency);
@@ -43,6 +43,6 @@ internal sealed partial class ShopFile(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "The shop's days are those of {Zone}, its currency is {Currency}")]
+        Message = "The shop's time zone is {Zone} and its currency is {Currency}")]
     private partial void LogTaken(string zone, string currency);
 }

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Options;
 namespace Ecom.ServiceDefaults;
 
 /// <summary>
-/// Section <c>Shop</c> of the configuration, the same for all services; checked when a service starts.
+/// The <c>Shop</c> configuration section. It is the same for all services and is validated at startup.
 /// </summary>
 public sealed partial class ShopOptions
 {
@@ -16,17 +16,17 @@ public sealed partial class ShopOptions
     private const int MostEvents = 20;
 
     /// <summary>
-    /// File with the same settings as JSON, taken over within two seconds of a change. What the configuration itself
-    /// states comes first.
+    /// A JSON file with the same settings, reloaded within two seconds of a change. Values in the configuration take
+    /// precedence.
     /// </summary>
     public string? Path { get; init; }
 
-    /// <summary>Name of the shop. Default: nothing.</summary>
+    /// <summary>The name of the shop. Empty by default.</summary>
     public string Name { get; init; } = "";
 
     /// <summary>
-    /// ISO 3166 code of the country that the shop sells in mostly, for example <c>DE</c>: its public holidays count in
-    /// forecasts. Default: none.
+    /// The ISO 3166 code of the shop's main market, for example <c>DE</c>. Forecasts use its public holidays. Empty by
+    /// default.
     /// </summary>
     public string Country { get; init; } = "";
 
@@ -42,17 +42,17 @@ public sealed partial class ShopOptions
     public IReadOnlyList<string> Languages { get; init; } = [];
 
     /// <summary>
-    /// What other currencies are worth, by day. Default: none, so that only the base currency is taken.
+    /// The exchange rates of other currencies, by date. Empty by default, so only the base currency is accepted.
     /// </summary>
     public IReadOnlyList<CurrencyRate> Rates { get; init; } = [];
 
     /// <summary>
-    /// Names of the shop's own events that features and fraud rules count by customer, for example
-    /// <c>Newsletter Signed Up</c>. Default: none.
+    /// The names of the custom events that features and fraud rules count per customer, for example <c>Newsletter
+    /// Signed Up</c>. Empty by default.
     /// </summary>
     public IReadOnlyList<string> Events { get; init; } = [];
 
-    /// <summary>Fields that cannot be as they are, with what to write instead; none if all is right.</summary>
+    /// <summary>Returns each invalid field with advice on how to fix it.</summary>
     public IEnumerable<(string Field, string Problem)> Problems()
     {
         if (Currencies.MinorDigits(BaseCurrency) is null)
@@ -115,7 +115,7 @@ public sealed partial class ShopOptions
     [GeneratedRegex(@"^[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?\z")]
     private static partial Regex Language();
 
-    /// <summary>Names what is wrong, and what to write.</summary>
+    /// <summary>Validates the options and explains how to fix each error.</summary>
     internal sealed class Check : IValidateOptions<ShopOptions>
     {
         public ValidateOptionsResult Validate(string? name, ShopOptions options) =>
@@ -126,13 +126,13 @@ public sealed partial class ShopOptions
     }
 }
 
-/// <summary>A row of the table of rates.</summary>
+/// <summary>An exchange rate to the base currency.</summary>
 public sealed class CurrencyRate
 {
     /// <summary>ISO 4217 code.</summary>
     public string Currency { get; init; } = "";
 
-    /// <summary>First day (UTC) on which the rate holds. Default: always.</summary>
+    /// <summary>The first day (UTC) on which the rate applies. By default it applies from the beginning.</summary>
     public DateOnly From { get; init; } = DateOnly.MinValue;
 
     /// <summary>Units of the base currency for one unit of this one.</summary>

@@ -1,6 +1,6 @@
 namespace Ecom.Simulator;
 
-/// <summary>The products, ready to be drawn from.</summary>
+/// <summary>The products, indexed for weighted sampling.</summary>
 internal sealed class Catalogue
 {
     private readonly int[][] _members;
@@ -11,7 +11,7 @@ internal sealed class Catalogue
     public Catalogue(IReadOnlyList<ShopProduct> products, IReadOnlyList<(int First, int Second)> pairs)
     {
         Products = products;
-        // Products without a category fall into twelve nameless groups, so that tastes still differ.
+        // Products without a category are split into twelve unnamed groups, so that preferences still differ.
         var groups = products.Index()
             .GroupBy(p => p.Item.Category ?? $"\0{p.Index % 12}", StringComparer.Ordinal)
             .ToArray();
@@ -31,7 +31,7 @@ internal sealed class Catalogue
 
     public int Categories => _members.Length;
 
-    /// <summary>The dearest fifth: what thieves want.</summary>
+    /// <summary>The most expensive fifth of the products, which fraudsters target.</summary>
     public IReadOnlyList<int> Dearest { get; }
 
     public int CategorySize(int category) => _members[category].Length;

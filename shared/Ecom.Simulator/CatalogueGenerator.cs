@@ -1,6 +1,6 @@
 namespace Ecom.Simulator;
 
-/// <summary>Invents a catalogue: categories with their own brands, price level and season.</summary>
+/// <summary>Generates a catalogue whose categories have their own brands, price level and season.</summary>
 internal static class CatalogueGenerator
 {
     private static readonly Range[] _ranges =
@@ -36,7 +36,7 @@ internal static class CatalogueGenerator
         {
             var category = i % _ranges.Length;
             var range = _ranges[category];
-            // Five brands a category, so that brand and category are related and not the same.
+            // Five brands per category, so that brand and category are correlated but not identical.
             var brand = _brands[((category * 3) + dice.Int(0, 5)) % _brands.Length];
             var price = Math.Max(1, Math.Round(dice.LogNormal(range.Price, 0.5))) - 0.05;
             products[i] = new ShopProduct
@@ -57,7 +57,7 @@ internal static class CatalogueGenerator
         return products;
     }
 
-    /// <summary>Pairs across categories, of products that sell; each product in one pair at most.</summary>
+    /// <summary>Picks cross-category pairs of popular products. Each product is in at most one pair.</summary>
     public static (int First, int Second)[] Pairs(int seed, IReadOnlyList<ShopProduct> products, int count)
     {
         var dice = new Dice(seed, "pairs");

@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace Ecom.Simulator;
 
-/// <summary>From the checkout to what follows an order: payment, review, refund, cancellation, dispute.</summary>
+/// <summary>
+/// Simulates the checkout and what follows it: payments, reviews, refunds, cancellations and disputes.
+/// </summary>
 internal sealed class Checkout(
     Catalogue catalogue, ShopCalendar calendar, EventLog log, TruthLedger truth, string currency)
 {
@@ -36,7 +38,9 @@ internal sealed class Checkout(
         Follow(session, orderId, paymentId);
     }
 
-    /// <summary>A fraudster's payment, with an order if the bank lets it pass; the dispute comes weeks later.</summary>
+    /// <summary>
+    /// Simulates a fraudulent payment. If it succeeds, an order follows, and usually a dispute weeks later.
+    /// </summary>
     public void Steal(Session session, Payer payer, FraudKind kind, string? ring, bool succeeded)
     {
         var orderId = Begin(session);
@@ -228,7 +232,7 @@ internal sealed class Checkout(
             json.WriteString("reason", reason);
         });
 
-    // What follows an order is not part of the visit that placed it.
+    // Follow-up events belong to a different session than the order.
     private static Visit Later(Session session) =>
         new(session.Visit.Device, session.Visit.SessionId + "-later", session.Visit.Country)
         {

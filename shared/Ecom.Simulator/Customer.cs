@@ -20,28 +20,28 @@ internal sealed class Customer
 
     public required string? FavouriteBrand { get; init; }
 
-    /// <summary>Visits a day, before seasons.</summary>
+    /// <summary>The mean visits per day, before seasonality.</summary>
     public required double VisitsPerDay { get; init; }
 
     public required DateTimeOffset ActiveFrom { get; init; }
 
-    /// <summary>When the customer leaves for good; null = stays.</summary>
+    /// <summary>When the customer churns; null if they never do.</summary>
     public DateTimeOffset? ChurnedAt { get; init; }
 
     /// <summary>Set by the first registration.</summary>
     public DateTimeOffset? RegisteredAt { get; set; }
 
-    /// <summary>What the customer says at the first sign-in; null afterwards.</summary>
+    /// <summary>The traits that are sent at the first sign-in; null afterwards.</summary>
     public SelfDescription? Unsaid { get; set; }
 
     /// <summary>Products bought so far: some are bought again.</summary>
     public List<int> Bought { get; } = [];
 }
 
-/// <summary>What people enter when they register.</summary>
+/// <summary>The details that a customer enters when registering.</summary>
 internal sealed record SelfDescription(int BirthYear, string Gender, string City, bool TakesLetters);
 
-/// <summary>A browser on a machine behind an address.</summary>
+/// <summary>A browser on a device, with its IP address.</summary>
 internal sealed record Device(string DeviceId, string AnonymousId, string Ip, string UserAgent, string IpCountry);
 
 /// <summary>A payment card.</summary>

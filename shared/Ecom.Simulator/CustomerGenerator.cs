@@ -1,9 +1,9 @@
 namespace Ecom.Simulator;
 
-/// <summary>Invents people.</summary>
+/// <summary>Generates customers.</summary>
 internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeOffset start, DateTimeOffset end)
 {
-    // Home market first: index 0 is drawn for most customers.
+    // The home market is repeated, so that most customers come from it.
     private static readonly string[] _countries =
         ["GB", "GB", "GB", "GB", "GB", "GB", "GB", "IE", "DE", "FR", "NL", "ES", "BE", "US"];
 
@@ -62,7 +62,7 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
     public static Device NewDevice(Dice dice, string ipCountry) =>
         new($"d-{dice.Hex(10)}", $"a-{dice.Hex(12)}", NewIp(dice), dice.Pick(_userAgents), ipCountry);
 
-    // 198.18.0.0/15 is set aside for benchmarks: nobody's address.
+    // 198.18.0.0/15 is reserved for benchmarks, so these addresses belong to no one.
     public static string NewIp(Dice dice) => $"198.{dice.Int(18, 20)}.{dice.Int(0, 256)}.{dice.Int(1, 255)}";
 
     public static Card NewCard(Dice dice, string country) =>
@@ -77,7 +77,7 @@ internal sealed class CustomerGenerator(int seed, Catalogue catalogue, DateTimeO
         _ => 0.08,
     };
 
-    // Of a stream of its own, so that nobody buys otherwise for it.
+    // Uses a separate random stream, so that it does not affect purchases.
     private SelfDescription Describe(Dice dice, string country) => new(
         start.Year - Math.Clamp((int)(44 + (14 * dice.Normal())), 18, 85),
         dice.Uniform() switch { < 0.55 => "female", < 0.98 => "male", _ => "other" },

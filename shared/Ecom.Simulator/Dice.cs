@@ -1,6 +1,6 @@
 namespace Ecom.Simulator;
 
-/// <summary>Random numbers of one stream: the customers' streams do not disturb each other.</summary>
+/// <summary>A named, seeded stream of random numbers that is independent of other streams.</summary>
 internal sealed class Dice(int seed, string stream, int index = 0)
 {
     private readonly Random _random = new(Mix(seed, stream, index));
@@ -16,7 +16,7 @@ internal sealed class Dice(int seed, string stream, int index = 0)
 
     public T Pick<T>(IReadOnlyList<T> items) => items[_random.Next(items.Count)];
 
-    /// <returns>Index into ascending running sums, with the weights' probabilities.</returns>
+    /// <returns>An index sampled in proportion to the weights, given their running sums.</returns>
     public int Weighted(double[] runningSums)
     {
         var found = Array.BinarySearch(runningSums, _random.NextDouble() * runningSums[^1]);

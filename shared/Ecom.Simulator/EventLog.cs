@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace Ecom.Simulator;
 
-/// <summary>Who is on the site, from where. The customer is set when the visitor identifies.</summary>
+/// <summary>A visitor's device and session. The customer is set when the visitor signs in.</summary>
 internal sealed class Visit(Device device, string sessionId, string? country)
 {
     public Device Device => device;
@@ -15,7 +15,7 @@ internal sealed class Visit(Device device, string sessionId, string? country)
     public string? CustomerId { get; set; }
 }
 
-/// <summary>Writes events as the storefront would, and drops what lies after the end.</summary>
+/// <summary>Writes events as a storefront would, and drops those after the end time.</summary>
 internal sealed class EventLog(string tag, DateTimeOffset end, bool backfill)
 {
     private readonly List<ShopEvent> _events = [];
@@ -24,7 +24,7 @@ internal sealed class EventLog(string tag, DateTimeOffset end, bool backfill)
 
     public DateTimeOffset End => end;
 
-    /// <summary>Part of every id of this run, so that two runs do not name two orders alike.</summary>
+    /// <summary>The prefix in every id of this run, which keeps ids unique across runs.</summary>
     public string Tag => tag;
 
     public IReadOnlyList<ShopEvent> InOrder()

@@ -1,13 +1,15 @@
 namespace Ecom.Simulator;
 
-/// <summary>What criminals do in the shop.</summary>
+/// <summary>Simulates fraud patterns.</summary>
 internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log, TruthLedger truth, Checkout checkout)
 {
     private static readonly string[] _abroad = ["US", "BR", "RO", "VN", "NG", "TR", "ID"];
 
     private int _accounts;
 
-    /// <summary>A new account, a device from anywhere, a card of another country, a dear basket.</summary>
+    /// <summary>
+    /// Simulates a new account that buys an expensive basket from a foreign device with a foreign card.
+    /// </summary>
     public void StolenCard(int index, DateTimeOffset at)
     {
         var dice = new Dice(seed, "stolen", index);
@@ -26,7 +28,7 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
         checkout.Steal(session, payer, FraudKind.StolenCard, ring: null, succeeded: true);
     }
 
-    /// <summary>An old customer's account and card, from a device and a country never seen with it.</summary>
+    /// <summary>Simulates the use of an existing customer's account and card from a new device and country.</summary>
     public void AccountTakeover(int index, DateTimeOffset at, Customer victim)
     {
         var dice = new Dice(seed, "takeover", index);
@@ -107,7 +109,7 @@ internal sealed class FraudScenarios(int seed, Catalogue catalogue, EventLog log
         AddRing(ring, FraudKind.DeviceFarm, device: null, ip, at, until, accounts);
     }
 
-    /// <summary>A customer buys as ever and says weeks later that it was somebody else.</summary>
+    /// <summary>Simulates friendly fraud: a customer buys as usual and disputes the payment weeks later.</summary>
     public void Friendly(int index, DateTimeOffset at, Customer customer)
     {
         var dice = new Dice(seed, "friendly", index);

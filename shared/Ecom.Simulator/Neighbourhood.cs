@@ -1,7 +1,7 @@
 namespace Ecom.Simulator;
 
-/// <summary>Honest customers that share what rings share: homes, offices, a device or a card between two.</summary>
-/// <remarks>It has random streams of its own: nobody comes, looks or buys otherwise because of it.</remarks>
+/// <summary>Makes genuine customers share IP addresses, devices and cards, as fraud rings do.</summary>
+/// <remarks>It uses separate random streams, so it does not affect visits or purchases.</remarks>
 internal static class Neighbourhood
 {
     private const double HomeChance = 0.12;
@@ -10,8 +10,8 @@ internal static class Neighbourhood
     private const int CustomersPerOffice = 60;
 
     /// <summary>
-    /// Moves some three of ten customers together, two to four to a home, and lets some five to twenty buy from each
-    /// office or café too.
+    /// Groups about three in ten customers into homes of two to four, and assigns five to twenty to each office or
+    /// café.
     /// </summary>
     /// <returns>The places.</returns>
     public static IReadOnlyList<SharedPlace> Settle(int seed, IReadOnlyList<Customer> customers)
@@ -47,7 +47,7 @@ internal static class Neighbourhood
         }
     }
 
-    // Each in a browser of its own.
+    // Each member uses their own browser.
     private static void ShareDevice(Dice dice, Customer[] family)
     {
         if (!dice.Chance(SharedDeviceChance))

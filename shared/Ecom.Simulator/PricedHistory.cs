@@ -1,10 +1,12 @@
 namespace Ecom.Simulator;
 
-/// <summary>Sales of a shop, with what is really so.</summary>
+/// <summary>A shop's simulated sales, with the ground truth.</summary>
 /// <param name="FirstDay">First day of every series.</param>
 /// <param name="Products">The products.</param>
 /// <param name="Promotions">Promotions in the order of their start.</param>
-/// <param name="Advertising">Demand on their days against the same price without one.</param>
+/// <param name="Advertising">
+/// The demand multiplier on promotion days, relative to the same price without a promotion.
+/// </param>
 public sealed record PricedHistory(
     DateOnly FirstDay,
     IReadOnlyList<PricedProduct> Products,

@@ -1,6 +1,6 @@
 namespace Ecom.Simulator;
 
-/// <summary>Daily sales of a shop of which it is known how demand follows each product's price.</summary>
+/// <summary>Simulates the daily sales of a shop with known price elasticities.</summary>
 /// <remarks>
 /// <para>Catalogue, yearly seasons, weekdays and promotions are those of <see cref="ShopSimulator"/> with the same
 /// seed. Beyond them list prices change three times a year, products come into and go out of fashion, and what is
@@ -11,10 +11,10 @@ public static class PricedShop
 {
     private const double DaysBetweenChanges = 120;
 
-    // Of one week against the one before.
+    // The standard deviation of the weekly change in log demand.
     private const double Fashion = 0.05;
 
-    /// <summary>A whole history.</summary>
+    /// <summary>Generates a complete sales history.</summary>
     /// <param name="options">Size and seed; out of range: <see cref="ArgumentOutOfRangeException"/>.</param>
     /// <param name="last">The last day.</param>
     public static PricedHistory Generate(PricedShopOptions options, DateOnly last)
@@ -71,7 +71,7 @@ public static class PricedShop
         return new PricedProduct(product, elasticity, prices, units);
     }
 
-    // The price of each day over that of the last one; now and then the shop sets another one near the usual price.
+    // Each day's price relative to the last day's. The shop occasionally sets a new price near the usual one.
     private static double[] ListPrices(int days, Dice dice)
     {
         var prices = new double[days];

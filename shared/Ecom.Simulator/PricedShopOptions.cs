@@ -1,9 +1,9 @@
 namespace Ecom.Simulator;
 
-/// <summary>How large a shop with known answers to prices is.</summary>
+/// <summary>The options for a simulated shop with known price elasticities.</summary>
 public sealed record PricedShopOptions
 {
-    /// <summary>Everything random comes from it. Default 1.</summary>
+    /// <summary>The random seed. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
     /// <summary>Products of the catalogue, at least 20. Default 200.</summary>
@@ -15,9 +15,7 @@ public sealed record PricedShopOptions
     /// <summary>Units sold on a usual day, all products together, greater than 0. Default 400.</summary>
     public double UnitsPerDay { get; init; } = 400;
 
-    /// <summary>
-    /// Demand on days of a promotion against the same price without one, at least 1: it is advertised. Default 1.3.
-    /// </summary>
+    /// <summary>The demand multiplier of advertising on promotion days, at least 1. Default 1.3.</summary>
     public double Advertising { get; init; } = 1.3;
 
     internal void Check()

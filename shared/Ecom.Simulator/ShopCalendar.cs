@@ -1,6 +1,6 @@
 namespace Ecom.Simulator;
 
-/// <summary>When people come: weekly and yearly seasons, hours of the day, promotions.</summary>
+/// <summary>Models when customers visit: weekly and yearly seasons, hours of the day and promotions.</summary>
 internal sealed class ShopCalendar
 {
     // Monday first; the mean is 1.

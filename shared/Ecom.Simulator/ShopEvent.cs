@@ -6,8 +6,8 @@ namespace Ecom.Simulator;
 
 /// <summary>One event as a storefront would send it: a Segment-shaped JSON object.</summary>
 /// <remarks>
-/// The object has no <c>sentAt</c>: that is the instant of sending, which the sender states for the whole batch. A
-/// history that claimed to be sent when it happened would be moved to today by the correction of clock skew.
+/// The object has no <c>sentAt</c>, which the sender sets for the whole batch. If historical events carried their
+/// original send time, the clock skew correction would move them to today.
 /// </remarks>
 public sealed record ShopEvent
 {
@@ -32,8 +32,8 @@ public sealed record ShopEvent
     /// <summary>The whole object, parsed again on each call.</summary>
     public JsonElement Parse() => JsonElement.Parse(Json.Span);
 
-    /// <summary>The same event at another time: what a live stream sends as it goes.</summary>
-    /// <param name="at">When it happens; kept to the millisecond.</param>
+    /// <summary>Returns a copy of the event with another timestamp, for live streaming.</summary>
+    /// <param name="at">The new time, truncated to milliseconds.</param>
     public ShopEvent MovedTo(DateTimeOffset at)
     {
         var moved = new DateTimeOffset(at.UtcTicks - (at.UtcTicks % TimeSpan.TicksPerMillisecond), TimeSpan.Zero);

@@ -1,6 +1,6 @@
 namespace Ecom.Simulator;
 
-/// <summary>What a run of the simulator gives.</summary>
+/// <summary>The result of a simulation.</summary>
 public sealed record ShopHistory
 {
     /// <summary>The catalogue as it is at the end.</summary>
@@ -9,31 +9,31 @@ public sealed record ShopHistory
     /// <summary>The same as objects for <c>PUT /v1/products/bulk</c>, UTF-8, in the same order.</summary>
     public required IReadOnlyList<ReadOnlyMemory<byte>> Catalogue { get; init; }
 
-    /// <summary>Events in the order of time.</summary>
+    /// <summary>The events, in chronological order.</summary>
     public required IReadOnlyList<ShopEvent> Events { get; init; }
 
-    /// <summary>What is really so.</summary>
+    /// <summary>The ground truth.</summary>
     public required ShopTruth Truth { get; init; }
 
-    /// <summary>The same shop as one to simulate on top of: its products and registered customers.</summary>
+    /// <summary>Returns this shop's products and registered customers as the basis for further simulation.</summary>
     public ImportedShop AsImportedShop() =>
         new() { Products = Products, CustomerIds = [.. Truth.CustomerKinds.Keys.Order(StringComparer.Ordinal)] };
 }
 
-/// <summary>A shop that exists, for which the simulator makes what its history lacks.</summary>
+/// <summary>An existing shop for which the simulator generates the data that its history is missing.</summary>
 public sealed record ImportedShop
 {
-    /// <summary>Products on sale; at least one. Stock is made, not read.</summary>
+    /// <summary>The products on sale; at least one. Their stock is ignored and generated.</summary>
     public required IReadOnlyList<ShopProduct> Products { get; init; }
 
     /// <summary>Ids of known customers; at least one.</summary>
     public required IReadOnlyList<string> CustomerIds { get; init; }
 }
 
-/// <summary>How much happens on top of an imported shop.</summary>
+/// <summary>The options for simulating activity on top of an imported shop.</summary>
 public sealed record OnTopOptions
 {
-    /// <summary>Everything random comes from it. Default 1.</summary>
+    /// <summary>The random seed. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
     /// <summary>Days before the end that are filled, at least 1. Default 2.</summary>
@@ -57,7 +57,7 @@ public sealed record OnTopOptions
     /// <summary>Customers' own payments that they will dispute. Default 1.</summary>
     public int FriendlyFrauds { get; init; } = 1;
 
-    /// <summary>ISO 4217 code of every price. Default "GBP".</summary>
+    /// <summary>The ISO 4217 currency of all prices. Default "GBP".</summary>
     public string Currency { get; init; } = "GBP";
 
     /// <summary>Whether events are marked as history. Default false: they raise alerts.</summary>

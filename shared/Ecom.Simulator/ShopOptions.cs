@@ -1,9 +1,9 @@
 namespace Ecom.Simulator;
 
-/// <summary>How large a simulated shop is and how long its history lasts.</summary>
+/// <summary>The size and history length of a simulated shop.</summary>
 public sealed record ShopOptions
 {
-    /// <summary>Everything random comes from it: equal options and end give equal bytes. Default 1.</summary>
+    /// <summary>The random seed. The same options and end time give identical output. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
     /// <summary>Products of the catalogue, at least 20. Default 200.</summary>
@@ -38,7 +38,9 @@ public sealed record ShopOptions
     /// <summary>ISO 4217 code of every price. Default "GBP".</summary>
     public string Currency { get; init; } = "GBP";
 
-    /// <summary>Whether events say <c>context.backfill: true</c>: they raise nothing. Default true.</summary>
+    /// <summary>
+    /// Whether events have <c>context.backfill: true</c>, so that they trigger no alerts. Default true.
+    /// </summary>
     public bool Backfill { get; init; } = true;
 
     internal void Check()

@@ -1,6 +1,6 @@
 namespace Ecom.Simulator;
 
-/// <summary>A product of the shop, with what only the simulator knows about it.</summary>
+/// <summary>A product, including its hidden simulation parameters.</summary>
 public sealed record ShopProduct
 {
     /// <summary>Id, 1–100 characters.</summary>
@@ -21,7 +21,7 @@ public sealed record ShopProduct
     /// <summary>Units on hand at the end; 0 or more.</summary>
     public int Stock { get; init; }
 
-    /// <summary>How often it is looked at, relative to the others; positive. If imported: its units sold.</summary>
+    /// <summary>The relative view frequency, positive. For an imported product, its units sold.</summary>
     public required double Popularity { get; init; }
 
     /// <summary>Day of the year, 1–365, on which demand is highest.</summary>

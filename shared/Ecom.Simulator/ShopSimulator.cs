@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Ecom.Simulator;
 
-/// <summary>A shop that behaves, with known truth.</summary>
+/// <summary>Simulates a shop with a known ground truth.</summary>
 /// <remarks>
 /// <para>Customers of five kinds arrive as Poisson processes with weekly and yearly seasons and promotions, look
 /// around by taste, popularity and season, fill carts with planted affinities, buy, review, return and churn.
@@ -12,13 +12,15 @@ namespace Ecom.Simulator;
 /// </remarks>
 public static class ShopSimulator
 {
-    // What the shop itself pays, of the list price.
+    // The unit cost as a share of the list price.
     private const decimal CostShare = 0.6m;
 
-    /// <summary>A whole history.</summary>
+    /// <summary>Generates a complete history.</summary>
     /// <param name="options">Size and seed; out of range: <see cref="ArgumentOutOfRangeException"/>.</param>
     /// <param name="end">The history's last instant: no event is later.</param>
-    /// <param name="customerPrefix">What customers' ids start with. Shops with different ones share nobody.</param>
+    /// <param name="customerPrefix">
+    /// The prefix of customer ids. Shops with different prefixes share no customers.
+    /// </param>
     /// <returns>About 60,000 events with the default options.</returns>
     public static ShopHistory Generate(ShopOptions options, DateTimeOffset end, string customerPrefix = "c")
     {
@@ -36,7 +38,7 @@ public static class ShopSimulator
             customers.Add(world.People.Registered(i, customerPrefix));
         }
 
-        // One stranger for two customers: looks, and never says who it is.
+        // One anonymous visitor for every two customers, who browses but never signs in.
         for (var i = 0; i < options.Customers / 2; i++)
         {
             customers.Add(world.People.Anonymous(i, visitsPerDay: 0.02));
@@ -55,11 +57,11 @@ public static class ShopSimulator
     }
 
     /// <summary>
-    /// What an imported history lacks, for its last days: stock levels, visits, payments, recommendation feedback, and
-    /// criminals. Also makes the recent, not backfilled part of a simulated shop.
+    /// Generates what an imported history is missing for its last days: stock levels, visits, payments, recommendation
+    /// feedback and fraud. It also generates the recent, non-backfilled part of a simulated shop.
     /// </summary>
     /// <param name="shop">Products and customers that exist; empty lists throw <see cref="ArgumentException"/>.</param>
-    /// <param name="options">How much happens; a value out of range throws.</param>
+    /// <param name="options">The amount of activity. A value out of range throws.</param>
     /// <param name="end">The last instant: no event is later.</param>
     public static ShopHistory OnTop(ImportedShop shop, OnTopOptions options, DateTimeOffset end)
     {
@@ -93,14 +95,14 @@ public static class ShopSimulator
         return world.Close(customers, pairs: [], catalogueAt: end);
     }
 
-    // Two runs that differ in size or seed must not give two events one id.
+    // Runs that differ in size or seed must not produce the same event ids.
     private static string Fingerprint<T>(T options)
         where T : notnull =>
         new Dice(0, options.ToString()!).Hex(5);
 
     private static DateOnly Day(DateTimeOffset at) => DateOnly.FromDateTime(at.UtcDateTime);
 
-    /// <summary>How often criminals do what.</summary>
+    /// <summary>The number of occurrences of each fraud pattern.</summary>
     private sealed record Crime
     {
         public required int Thefts { get; init; }
@@ -114,7 +116,7 @@ public static class ShopSimulator
         public required int CardTestingBursts { get; init; }
     }
 
-    /// <summary>Everything that a run shares.</summary>
+    /// <summary>The shared state of a simulation run.</summary>
     private sealed class World
     {
         private readonly int _seed;
@@ -220,7 +222,7 @@ public static class ShopSimulator
         private DateTimeOffset Instant(Dice dice) =>
             _start.AddHours(Math.Floor(60 * dice.Uniform(0.1, 1) * ((_log.End - _start).TotalHours - 6)) / 60);
 
-        // Between nothing and two months of the mean demand: some products must be reordered.
+        // Stock covers between zero and two months of mean demand, so that some products need reordering.
         private ShopProduct[] Stocked(ShopTruth truth)
         {
             var dice = new Dice(_seed, "stock");

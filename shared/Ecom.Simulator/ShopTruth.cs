@@ -1,6 +1,8 @@
 namespace Ecom.Simulator;
 
-/// <summary>What is really so in a simulated shop: what models are measured against. No event carries it.</summary>
+/// <summary>
+/// The ground truth of a simulated shop, which models are evaluated against. Events do not contain it.
+/// </summary>
 public sealed record ShopTruth
 {
     /// <summary>Kind of each customer registered by the end, by id; fraudsters' accounts are left out.</summary>
@@ -18,7 +20,7 @@ public sealed record ShopTruth
     /// <summary>Rings, device farms and card-testing bursts in the order of time.</summary>
     public required IReadOnlyList<FraudRing> Rings { get; init; }
 
-    /// <summary>Homes, offices and cafés whose honest customers share an address.</summary>
+    /// <summary>The homes, offices and cafés whose genuine customers share an IP address.</summary>
     public required IReadOnlyList<SharedPlace> SharedPlaces { get; init; }
 
     /// <summary>Promotions in the order of their start.</summary>
@@ -31,29 +33,29 @@ public sealed record ShopTruth
 /// <summary>How a customer behaves.</summary>
 public enum CustomerKind
 {
-    /// <summary>Comes weekly, buys often, knows what it likes.</summary>
+    /// <summary>Visits weekly, buys often and has stable preferences.</summary>
     Loyal,
 
-    /// <summary>Comes now and then.</summary>
+    /// <summary>Visits occasionally.</summary>
     Occasional,
 
-    /// <summary>Comes and buys when something is cheaper.</summary>
+    /// <summary>Visits and buys mainly during promotions.</summary>
     BargainHunter,
 
     /// <summary>Registered within the last weeks.</summary>
     New,
 
-    /// <summary>Was a good customer and left for good.</summary>
+    /// <summary>Was a good customer and has churned.</summary>
     Churned,
 }
 
-/// <summary>What kind of fraud a payment is.</summary>
+/// <summary>The type of a fraudulent payment.</summary>
 public enum FraudKind
 {
-    /// <summary>A new account, a foreign card, a dear basket.</summary>
+    /// <summary>A new account with a foreign card and an expensive basket.</summary>
     StolenCard,
 
-    /// <summary>Somebody else in an old customer's account: new device, other country.</summary>
+    /// <summary>An existing customer's account used from a new device in another country.</summary>
     AccountTakeover,
 
     /// <summary>Many cards tried with small amounts from one device within minutes.</summary>
@@ -65,9 +67,7 @@ public enum FraudKind
     /// <summary>New accounts, each on an emulated device of its own, behind one address and with few cards.</summary>
     DeviceFarm,
 
-    /// <summary>
-    /// A customer's own purchase, which the same customer disputes: nothing about the payment is odd.
-    /// </summary>
+    /// <summary>A normal purchase that the customer later disputes.</summary>
     Friendly,
 }
 
@@ -78,7 +78,7 @@ public sealed record PlantedPair(string First, string Second);
 
 /// <summary>A fraudulent payment.</summary>
 /// <param name="PaymentId">The payment.</param>
-/// <param name="Kind">What kind of fraud.</param>
+/// <param name="Kind">The type of fraud.</param>
 /// <param name="Ring">Id of its ring or burst; null for a single act.</param>
 public sealed record FraudPayment(string PaymentId, FraudKind Kind, string? Ring);
 
@@ -107,13 +107,13 @@ public sealed record FraudRing
     public required IReadOnlyList<string> Accounts { get; init; }
 }
 
-/// <summary>Honest customers behind one address; in some homes two share a device or a card.</summary>
+/// <summary>Genuine customers who share an IP address. In some homes they also share a device or a card.</summary>
 /// <param name="Ip">The address.</param>
 /// <param name="IsOffice">An office or café of up to twenty customers, who also buy elsewhere; else a home.</param>
-/// <param name="Customers">Their ids; a customer may be of a home and of offices.</param>
+/// <param name="Customers">The customer ids. A customer can belong to a home and to offices.</param>
 public sealed record SharedPlace(string Ip, bool IsOffice, IReadOnlyList<string> Customers);
 
-/// <summary>A category is cheaper for some days.</summary>
+/// <summary>A temporary discount on a category.</summary>
 /// <param name="Code">Coupon code that its orders carry.</param>
 /// <param name="Category">The category.</param>
 /// <param name="From">First day.</param>

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Ecom.Simulator;
 
-/// <summary>One visit: looks around, fills a cart, perhaps buys; what follows an order comes days later.</summary>
+/// <summary>Simulates one visit: browsing, filling a cart and possibly buying.</summary>
 internal sealed class Shopping(
     Catalogue catalogue, ShopCalendar calendar, EventLog log, TruthLedger truth, Checkout checkout,
     bool recommendations)
@@ -20,7 +20,7 @@ internal sealed class Shopping(
 
     public void Run(Customer customer, DateTimeOffset start, Dice dice)
     {
-        // Of their own, so that what else happens stays as it is.
+        // A separate random stream, so that the other draws are unaffected.
         var habits = new Dice(_sessions, log.Tag);
         var session = new Session
         {
@@ -54,12 +54,12 @@ internal sealed class Shopping(
         }
     }
 
-    // People travel, use proxies and buy phones: what looks like a thief is mostly none.
+    // Genuine customers also travel, use proxies and change phones, which resembles fraud.
     private static Device Carried(Device device, Dice habits)
     {
         if (habits.Chance(0.05))
         {
-            // Guests of a hotel share its address; these are set aside for examples.
+            // Hotel guests share an IP address. These ranges are reserved for documentation.
             var hotel = habits.Int(0, 500);
             var network = hotel % 2 == 0 ? "198.51.100" : "203.0.113";
             return device with
@@ -112,7 +112,7 @@ internal sealed class Shopping(
         var (dice, customer) = (session.Dice, session.Customer);
         if (customer.Kind == CustomerKind.BargainHunter && dice.Chance(0.7))
         {
-            // Walks through the shop until something is reduced.
+            // Pick the first category with a promotion.
             for (var category = 0; category < catalogue.Categories; category++)
             {
                 if (calendar.On(session.Day, catalogue.CategoryName(category)) is not null)

@@ -1,6 +1,6 @@
 namespace Ecom.Simulator;
 
-/// <summary>Collects what is really so while the events are made.</summary>
+/// <summary>Collects the ground truth while events are generated.</summary>
 internal sealed class TruthLedger(DateTimeOffset end)
 {
     private readonly Dictionary<string, FraudPayment> _frauds = [];

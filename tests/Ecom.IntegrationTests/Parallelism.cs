@@ -16,7 +16,7 @@ namespace Ecom.IntegrationTests;
 /// <remarks>An orderer is not enough: xunit queues all classes at once, and the thread pool picks the order.</remarks>
 public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(diagnostics)
 {
-    // Tests mostly wait for servers: more classes at once than there are cores, but not so many that servers starve.
+    // Tests mostly wait for servers, so run more classes than there are cores, but not so many that the servers starve.
     private const int ClassesAtOnce = 7;
 
     private static readonly Type[] _longest =

@@ -2,12 +2,13 @@ using System.Runtime.CompilerServices;
 
 namespace Ecom.IntegrationTests;
 
-/// <summary>Settings of the services and commands that tests start as processes of their own.</summary>
+/// <summary>Configures the services and commands that tests start as separate processes.</summary>
 internal static class StartedPrograms
 {
     /// <summary>
-    /// They live for a minute or two. Optimising their methods would take four times as long as running them, so it is
-    /// put off for an hour (milliseconds, in hexadecimal). Long loops are still optimised.
+    /// These processes run for a minute or two, and optimising their methods would take four times as long as running
+    /// them. Tiered compilation is therefore delayed by an hour (milliseconds, in hexadecimal). Long loops are still
+    /// optimised.
     /// </summary>
     [ModuleInitializer]
     internal static void PutOffOptimising() =>

@@ -1,9 +1,9 @@
 namespace Ecom.Lab;
 
-/// <summary>The middle of some values.</summary>
+/// <summary>Computes medians.</summary>
 internal static class Median
 {
-    /// <summary>Of an even number, the mean of the two in the middle; of none, 0.</summary>
+    /// <summary>Returns the median: the mean of the two middle values for an even count, and 0 for no values.</summary>
     public static double Of(IEnumerable<double> values)
     {
         double[] sorted = [.. values.Order()];

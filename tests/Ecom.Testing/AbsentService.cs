@@ -3,12 +3,14 @@ using System.Net.Sockets;
 
 namespace Ecom.Testing;
 
-/// <summary>A service that is away: the run holds its port and does not listen, so that nobody else can.</summary>
+/// <summary>
+/// Simulates an unavailable service. The test run binds a port without listening, so that nothing else can use it.
+/// </summary>
 public static class AbsentService
 {
     private static readonly Socket _port = TakePort();
 
-    /// <summary>Refuses connections at once.</summary>
+    /// <summary>Gets an address that refuses connections immediately.</summary>
     public static string Address { get; } = $"http://{_port.LocalEndPoint}";
 
     private static Socket TakePort()

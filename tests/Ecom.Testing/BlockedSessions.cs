@@ -6,7 +6,9 @@ namespace Ecom.Testing;
 /// <summary>PostgreSQL sessions that wait for a lock that a test holds.</summary>
 public static class BlockedSessions
 {
-    /// <summary>Waits until at least so many sessions have been blocked by a connection for at least so long.</summary>
+    /// <summary>
+    /// Waits until a connection has blocked at least the given number of sessions for at least the given time.
+    /// </summary>
     public static Task WaitAsync(NpgsqlConnection holder, int count = 1, TimeSpan duration = default)
     {
         const string Sql = """

@@ -3,7 +3,7 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Testing;
 
-/// <summary>Chromium without a window, which shows one page and reaches nothing beyond this machine.</summary>
+/// <summary>A headless Chromium that opens one page and can reach only this machine.</summary>
 public sealed class Browser : IAsyncDisposable
 {
     private const string Person =
@@ -18,7 +18,7 @@ public sealed class Browser : IAsyncDisposable
         [
             "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
             "--disable-component-update", "--disable-sync", "--remote-debugging-port=0",
-            // By its own name it is a robot, whose events count nothing.
+            // With its default user agent it would be detected as a bot, whose events are not counted.
             $"--user-agent={Person}",
             "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", $"--user-data-dir={_profile}",
             // Chromium refuses to start as root with its sandbox.
@@ -39,7 +39,7 @@ public sealed class Browser : IAsyncDisposable
     /// <summary>Opens a page.</summary>
     public static Browser Open(Uri page) => new(page);
 
-    /// <summary>Closes the browser and deletes what it kept.</summary>
+    /// <summary>Closes the browser and deletes its profile.</summary>
     public async ValueTask DisposeAsync()
     {
         _process.Kill(entireProcessTree: true);
@@ -48,7 +48,7 @@ public sealed class Browser : IAsyncDisposable
         await Eventually.BeTrueAsync(() => Task.FromResult(TryDelete()));
     }
 
-    // Its other processes end a moment later, and write until then.
+    // The browser's other processes keep writing until they exit a moment later.
     private bool TryDelete()
     {
         try

@@ -3,10 +3,10 @@ using MassTransit;
 
 namespace Ecom.Testing;
 
-/// <summary>Knows when a service has consumed all that a test published to it.</summary>
+/// <summary>Tracks whether a service has consumed all messages that a test published to it.</summary>
 /// <remarks>
-/// One consumer of the service takes each message; what services tell each other is not counted. An empty queue says
-/// little: messages that are worked on, or wait in memory to be tried again, are in none.
+/// Each message goes to one consumer of the service. Messages between services are not counted. An empty queue is not
+/// enough, because messages that are in flight or waiting for a retry in memory are in no queue.
 /// </remarks>
 public sealed class ConsumedMessages : IConsumeObserver
 {
@@ -14,14 +14,14 @@ public sealed class ConsumedMessages : IConsumeObserver
     private int _published;
     private int _consumed;
 
-    /// <summary>Counts on a message; to be called before each time that it is published.</summary>
+    /// <summary>Registers an expected message. Call this before each time it is published.</summary>
     public void Expect(Guid messageId)
     {
         _known[messageId] = true;
         Interlocked.Increment(ref _published);
     }
 
-    /// <summary>Waits until a replica has consumed each, as often as it was published.</summary>
+    /// <summary>Waits until each message has been consumed as often as it was published.</summary>
     public Task WaitAsync() => Eventually.ReadAsync(
         () => Task.FromResult((Published: Volatile.Read(ref _published), Consumed: Volatile.Read(ref _consumed))),
         messages => messages.Consumed >= messages.Published);

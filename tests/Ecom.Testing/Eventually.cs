@@ -2,17 +2,17 @@ using System.Diagnostics;
 
 namespace Ecom.Testing;
 
-/// <summary>Waits for what an event-driven system does soon.</summary>
+/// <summary>Polls for results that an event-driven system produces asynchronously.</summary>
 public static class Eventually
 {
-    // A machine of two cores with other work: a correct result is never this late, and a wrong one fails anyway.
+    // Long enough for a correct result on a busy two-core machine. A wrong result fails anyway.
     private const int Patience = 120;
     private const int ReadsPerSecond = 2;
 
-    /// <summary>Reads until the value fits; fails with the last value seen when the time is over.</summary>
+    /// <summary>Reads until the value meets the condition. On timeout, fails with the last value.</summary>
     /// <remarks>
-    /// A key or an element that is missing may still come, so it counts as a value that does not fit. A machine that
-    /// stood still meanwhile is given its reads all the same.
+    /// A missing key or element counts as a value that does not meet the condition yet. A minimum number of reads is
+    /// made even if the machine stalled.
     /// </remarks>
     public static async Task<T> ReadAsync<T>(Func<Task<T>> read, Func<T, bool> fits, int seconds = Patience)
     {
@@ -41,16 +41,16 @@ public static class Eventually
                 Xunit.Assert.Fail($"Not within {seconds} s. Last seen: {seen}");
             }
 
-            // Reads cost processor time, which whatever is awaited needs: the longer it takes, the fewer of them.
+            // Polling uses processor time that the awaited work needs, so back off as time passes.
             var interval = Math.Clamp(watch.ElapsedMilliseconds / 6, 30, 300);
             await Task.Delay(TimeSpan.FromMilliseconds(interval), TimeProvider.System);
         }
     }
 
-    /// <summary>Waits until the condition holds; fails when the time is over.</summary>
+    /// <summary>Waits until the condition holds, or fails on timeout.</summary>
     public static Task BeTrueAsync(Func<Task<bool>> condition, int seconds = Patience) =>
         ReadAsync(condition, holds => holds, seconds);
 
-    /// <summary>Waits until a condition in memory holds; fails when the time is over.</summary>
+    /// <summary>Waits until a synchronous condition holds, or fails on timeout.</summary>
     public static Task BeTrueAsync(Func<bool> condition) => BeTrueAsync(() => Task.FromResult(condition()));
 }

@@ -6,7 +6,7 @@ using OpenTelemetry.Trace;
 
 namespace Ecom.Testing;
 
-/// <summary>The spans that a service hands to its exporters from now on.</summary>
+/// <summary>Collects the spans that a service exports from now on.</summary>
 public sealed class ExportedSpans : BaseExporter<Activity>
 {
     private readonly ConcurrentQueue<Activity> _spans = [];
@@ -14,11 +14,14 @@ public sealed class ExportedSpans : BaseExporter<Activity>
     public ExportedSpans(IServiceProvider service) =>
         service.GetRequiredService<TracerProvider>().AddProcessor(new SimpleActivityExportProcessor(this));
 
-    /// <summary>A caller's <c>traceparent</c>: its decision holds whatever other services run in the process.</summary>
+    /// <summary>
+    /// Creates a caller's <c>traceparent</c>, whose sampling decision applies regardless of other services in the
+    /// process.
+    /// </summary>
     public static string ParentIn(ActivityTraceId trace, bool sampled) =>
         $"00-{trace}-{ActivitySpanId.CreateRandom()}-{(sampled ? "01" : "00")}";
 
-    /// <summary>Those of a trace.</summary>
+    /// <summary>Returns the spans of a trace.</summary>
     public Activity[] Of(ActivityTraceId trace) => [.. _spans.Where(span => span.TraceId == trace)];
 
     /// <inheritdoc />

@@ -16,7 +16,7 @@ public static class JobCycle
     /// <summary>Waits until the job has completed a cycle that began after this call.</summary>
     public static Task WaitAsync(BackgroundService job)
     {
-        // The next cycle to complete may have begun already.
+        // The next cycle to complete may already have started.
         var target = Count() + 2;
         return Eventually.BeTrueAsync(() => Count() >= target);
 

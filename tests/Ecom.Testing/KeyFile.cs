@@ -9,14 +9,14 @@ public sealed class KeyFile : IDisposable
 {
     private readonly List<object> _keys = [];
 
-    /// <summary>Where it lies.</summary>
+    /// <summary>Gets the path of the file.</summary>
     public string Path { get; } = System.IO.Path.GetTempFileName();
 
-    /// <summary>Adds a key whose clear text is the client's name.</summary>
-    /// <param name="client">Its client.</param>
-    /// <param name="scopes">What it may do.</param>
-    /// <param name="origins">Whose pages may use it; null if it is not for pages.</param>
-    /// <param name="visitorRequestsPerSecond">Limit of each address; null for the default.</param>
+    /// <summary>Adds a key whose plain text is the client's name.</summary>
+    /// <param name="client">The client's name.</param>
+    /// <param name="scopes">The key's scopes.</param>
+    /// <param name="origins">The origins that may use the key, or null if it is not for pages.</param>
+    /// <param name="visitorRequestsPerSecond">The rate limit per address, or null for the default.</param>
     public KeyFile With(string client, string[] scopes, string[]? origins = null, int? visitorRequestsPerSecond = null)
     {
         var sha256 = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(client)));
@@ -25,6 +25,6 @@ public sealed class KeyFile : IDisposable
         return this;
     }
 
-    /// <summary>Deletes it.</summary>
+    /// <summary>Deletes the file.</summary>
     public void Dispose() => File.Delete(Path);
 }

@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Testing;
 
-/// <summary>Keeps a service from running a job, as another replica would that has its lease.</summary>
+/// <summary>Prevents a service from running a job by holding its lease, as another replica would.</summary>
 public sealed class PausedJob
 {
     private readonly NpgsqlDataSource _database;
@@ -13,7 +13,7 @@ public sealed class PausedJob
 
     private PausedJob(NpgsqlDataSource database, string name) => (_database, _name) = (database, name);
 
-    /// <summary>Takes the lease of a job away, and lets the service notice it at once.</summary>
+    /// <summary>Takes over the lease of a job and makes the service notice immediately.</summary>
     public static async Task<PausedJob> BeginAsync(ServiceHost service, string name)
     {
         const string Sql = """

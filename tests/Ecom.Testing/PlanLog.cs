@@ -5,8 +5,8 @@ using Npgsql;
 namespace Ecom.Testing;
 
 /// <summary>
-/// Plans of all statements that run on a database, as the server itself tells them with <c>auto_explain</c>: so a test
-/// sees what a service's own methods cost.
+/// Collects the plans of all statements on a database through <c>auto_explain</c>, so that a test can measure what a
+/// service's methods read.
 /// </summary>
 public sealed class PlanLog : ILoggerFactory, ILogger
 {
@@ -16,7 +16,7 @@ public sealed class PlanLog : ILoggerFactory, ILogger
 
     private readonly ConcurrentQueue<string> _plans = [];
 
-    /// <summary>Connects as somebody who may ask for plans.</summary>
+    /// <summary>Connects as a superuser, with plan logging enabled.</summary>
     /// <param name="administrator">Connection string of a superuser.</param>
     /// <param name="schema">Schema of the service.</param>
     public NpgsqlDataSource Connect(string administrator, string schema)
@@ -26,8 +26,7 @@ public sealed class PlanLog : ILoggerFactory, ILogger
     }
 
     /// <summary>
-    /// Does something and tells what its statements read: each node of their plans with its rows, see
-    /// <see cref="QueryPlan"/>.
+    /// Runs an action and returns each node of its statements' plans with its row count. See <see cref="QueryPlan"/>.
     /// </summary>
     public async Task<IReadOnlyList<(string Node, double Rows)>> RowsOfAsync(Func<Task> work)
     {

@@ -5,21 +5,21 @@ using Ecom.Algorithms.Fraud;
 namespace Ecom.Testing;
 
 /// <summary>
-/// A model of fraud that knows one thing: the probability is one from an amount on, and another below. Other features
-/// it has seen, and makes nothing of.
+/// A fraud model that returns one probability above an amount threshold and another below it. It ignores its other
+/// features.
 /// </summary>
 public static class PlantedFraudModel
 {
-    /// <summary>Names that it knows, the telling one first; the last is one that no payment has.</summary>
+    /// <summary>Gets the feature names. The first is the deciding one, and no payment has the last.</summary>
     public static IReadOnlyList<string> Names { get; } = ["amount", "customer_payments_1d", "of_another_release"];
 
-    /// <summary>Makes it.</summary>
-    /// <param name="from">The amount, minor units.</param>
-    /// <param name="above">Probability of what is above, in (0, 1).</param>
-    /// <param name="below">Probability of the rest, in (0, 1).</param>
-    /// <param name="learntTo">When it learnt last.</param>
-    /// <param name="usual">The amounts that it saw last before it was made; null for what lies around 5,000.</param>
-    /// <param name="names">Three other names of features.</param>
+    /// <summary>Creates the model.</summary>
+    /// <param name="from">The threshold, in minor units.</param>
+    /// <param name="above">The probability above the threshold, in (0, 1).</param>
+    /// <param name="below">The probability for all other amounts, in (0, 1).</param>
+    /// <param name="learntTo">The end of the training period.</param>
+    /// <param name="usual">The reference amounts, or null for amounts around 5,000.</param>
+    /// <param name="names">Three alternative feature names.</param>
     public static FraudModel Make(
         float from,
         double above,
@@ -48,7 +48,7 @@ public static class PlantedFraudModel
             AnomalyModel.Fit(rows, Names.Count, [0, 1]));
     }
 
-    /// <summary>Its file.</summary>
+    /// <summary>Serializes a model to its file format.</summary>
     public static byte[] ToBytes(FraudModel model)
     {
         ArgumentNullException.ThrowIfNull(model);

@@ -4,21 +4,21 @@ using System.Text.Json;
 namespace Ecom.Testing;
 
 /// <summary>
-/// Interactions with a structure to find: customers of a taste take up the products of that taste, one after the
-/// other, and now and then one of another. Every taste is equally popular, so that popularity cannot tell them apart.
+/// Generates interactions with a known structure: customers of a taste buy that taste's products one after the other,
+/// and occasionally one of another taste. All tastes are equally popular, so popularity cannot separate them.
 /// </summary>
 public static class PlantedTastes
 {
     private const int ProductsOfTaste = 12;
 
-    /// <summary>The first event.</summary>
+    /// <summary>Gets the time of the first event.</summary>
     public static DateTimeOffset Start { get; } = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     /// <summary>Lines as the feature store sends them: one JSON object per line.</summary>
-    /// <param name="customers">How many customers; each has 8 interactions.</param>
-    /// <param name="tastes">How many tastes.</param>
-    /// <param name="seed">Same seed, same lines.</param>
-    /// <param name="structured">False: everybody takes up anything, so that there is nothing to learn.</param>
+    /// <param name="customers">The number of customers. Each has 8 interactions.</param>
+    /// <param name="tastes">The number of tastes.</param>
+    /// <param name="seed">The random seed.</param>
+    /// <param name="structured">False makes all purchases random, so that there is nothing to learn.</param>
     public static string[] Lines(int customers = 200, int tastes = 5, int seed = 1, bool structured = true)
     {
         var random = new Random(seed);
@@ -48,6 +48,6 @@ public static class PlantedTastes
         return [.. lines];
     }
 
-    /// <summary>Lines as the body of an answer.</summary>
+    /// <summary>Joins lines into a response body.</summary>
     public static byte[] ToBody(IEnumerable<string> lines) => Encoding.UTF8.GetBytes(string.Join('\n', lines) + "\n");
 }

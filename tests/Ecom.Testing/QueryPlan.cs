@@ -2,10 +2,10 @@ using System.Text.Json;
 
 namespace Ecom.Testing;
 
-/// <summary>What PostgreSQL did for a statement, as <c>explain (analyze, format json)</c> tells it.</summary>
+/// <summary>Parses the output of PostgreSQL's <c>explain (analyze, format json)</c>.</summary>
 public static class QueryPlan
 {
-    /// <summary>Each node of a plan with the rows it read, those that a filter removed too.</summary>
+    /// <summary>Returns each plan node with the number of rows it read, including rows that a filter removed.</summary>
     public static IReadOnlyList<(string Node, double Rows)> RowsOf(string json)
     {
         using var plan = JsonDocument.Parse(json);

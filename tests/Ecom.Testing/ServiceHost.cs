@@ -15,9 +15,7 @@ using OpenTelemetry.Metrics;
 
 namespace Ecom.Testing;
 
-/// <summary>
-/// A service hosted in the test's process on a real port of the loopback address, with keys for every scope.
-/// </summary>
+/// <summary>Hosts a service in the test's process on a loopback port, with a key for every scope.</summary>
 public sealed class ServiceHost : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -38,10 +36,12 @@ public sealed class ServiceHost : IAsyncDisposable
     /// <summary>The service's own log entries, and the warnings of its libraries.</summary>
     public ServiceLog Log => Services.GetServices<ILoggerProvider>().OfType<ServiceLog>().Single();
 
-    /// <summary>The clear key of a scope, for example "test-ingest".</summary>
+    /// <summary>Returns the plain-text key of a scope, for example "test-ingest".</summary>
     public static string KeyOf(string scope) => $"test-{scope}";
 
-    /// <summary>Starts a service and waits until it serves, and consumes if its broker is there.</summary>
+    /// <summary>
+    /// Starts a service and waits until it serves requests and, if its broker is available, consumes messages.
+    /// </summary>
     /// <param name="add">The service's Add method, for example <c>builder => builder.AddIngestion()</c>.</param>
     /// <param name="map">The service's Map method.</param>
     /// <param name="configuration">Addresses and options, keys with colons: "ConnectionStrings:Postgres".</param>
@@ -64,7 +64,7 @@ public sealed class ServiceHost : IAsyncDisposable
             ["Keys:Own"] = KeyOf(Scopes.Admin),
             ["Privacy:HashKey"] = Convert.ToBase64String(SHA256.HashData("test"u8)),
             ["Telemetry:SampleRatio"] = "1",
-            // A test that needs training says where it is.
+            // A test that needs training sets its address.
             ["Services:Training"] = AbsentService.Address,
         });
         builder.Configuration.AddInMemoryCollection(configuration);
@@ -78,7 +78,7 @@ public sealed class ServiceHost : IAsyncDisposable
         await app.StartAsync();
         if (app.Services.GetService<IBusControl>() is { } bus && await HasBrokerAsync(app.Configuration))
         {
-            // The service itself waits some seconds only, and what is published before it has its queues is lost.
+            // The service itself waits only a few seconds, and messages published before its queues exist are lost.
             await Eventually.ReadAsync(
                 () => Task.FromResult(bus.CheckHealth()), health => health.Status == BusHealthStatus.Healthy);
         }
@@ -86,7 +86,7 @@ public sealed class ServiceHost : IAsyncDisposable
         return new ServiceHost(app, keyFile);
     }
 
-    /// <summary>A client with the key of one scope; without scope a client without key.</summary>
+    /// <summary>Creates a client with the key of a scope, or without a key if no scope is given.</summary>
     public HttpClient CreateClient(string? scope = null)
     {
         var client = new HttpClient { BaseAddress = Address };
@@ -121,7 +121,7 @@ public sealed class ServiceHost : IAsyncDisposable
         }
     }
 
-    // Each service keeps room for every instrument of all that run in this process: by default some 300 kB for each.
+    // Each service reserves memory for every instrument in the process, by default about 300 kB per instrument.
     private static MetricStreamConfiguration? KeepSmall(Instrument instrument) =>
         TelemetryExtensions.ViewOf(instrument) is not null
             ? null // It has a view of its own.

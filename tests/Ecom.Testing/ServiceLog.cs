@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Ecom.Testing;
 
-/// <summary>The log of a hosted service, which shows a test that the service has run into a planted fault.</summary>
+/// <summary>Captures the log of a hosted service, so that a test can see that it hit an injected failure.</summary>
 public sealed class ServiceLog : ILoggerProvider, ILogger
 {
     private readonly ConcurrentQueue<string> _entries = [];
@@ -12,7 +12,7 @@ public sealed class ServiceLog : ILoggerProvider, ILogger
     public Task WaitAsync(params string[] texts) => Eventually.BeTrueAsync(
         () => _entries.Any(entry => texts.All(text => entry.Contains(text, StringComparison.Ordinal))));
 
-    /// <summary>Forgets the entries so far.</summary>
+    /// <summary>Clears the captured entries.</summary>
     public void Clear() => _entries.Clear();
 
     public void Log<TState>(

@@ -1,10 +1,10 @@
 namespace Ecom.Testing;
 
-/// <summary>A clock that shows what the test sets; timers and delays go on by the real one.</summary>
-/// <param name="now">What it shows at first.</param>
+/// <summary>A clock that the test sets. Timers and delays still run in real time.</summary>
+/// <param name="now">The initial time.</param>
 public sealed class SetClock(DateTimeOffset now) : TimeProvider
 {
-    /// <summary>What the clock shows.</summary>
+    /// <summary>Gets or sets the current time.</summary>
     public DateTimeOffset Now { get; set; } = now;
 
     /// <inheritdoc />

@@ -31,7 +31,7 @@ internal static class Repository
     }
 }
 
-/// <summary>A directory that lives as long as one test: the planted tree of a guard.</summary>
+/// <summary>A temporary directory tree for testing a guard.</summary>
 internal sealed class PlantedTree : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ecom-planted-");
@@ -49,7 +49,7 @@ internal sealed class PlantedTree : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 }
 
-/// <summary>One message for all violations of a guard, so that a run shows the whole list.</summary>
+/// <summary>Reports all violations of a guard in one message.</summary>
 internal static class Guard
 {
     public static void Holds(IEnumerable<string> violations)

@@ -5,7 +5,9 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Backup;
 
-/// <summary>What a backup holds. It is written last: a folder without it is no backup.</summary>
+/// <summary>
+/// Describes the contents of a backup. It is written last, so a folder without it is not a complete backup.
+/// </summary>
 internal sealed record BackupManifest
 {
     public const string FileName = "manifest.json";
@@ -21,25 +23,27 @@ internal sealed record BackupManifest
 
     public int Format { get; init; } = NewestFormat;
 
-    /// <summary>The moment that it shows.</summary>
+    /// <summary>The time of the snapshot.</summary>
     public required DateTimeOffset TakenAt { get; init; }
 
-    /// <summary>Events of the raw log.</summary>
+    /// <summary>The number of events in the raw log.</summary>
     public required long Events { get; init; }
 
-    /// <summary>The newest of them, as a cursor of <c>GET /v1/log</c>; null if there is none.</summary>
+    /// <summary>
+    /// The position of the newest event, as a cursor of <c>GET /v1/log</c>; null if the log is empty.
+    /// </summary>
     public required string? LogPosition { get; init; }
 
     /// <summary>Major version of the server.</summary>
     public required int PostgresVersion { get; init; }
 
-    /// <summary>Space of the tables on the server, without indexes.</summary>
+    /// <summary>The size of the tables on the server, without indexes.</summary>
     public required long TableBytes { get; init; }
 
-    /// <summary>Migrations that the database has seen, by schema.</summary>
+    /// <summary>The applied migrations, by schema.</summary>
     public required IReadOnlyDictionary<string, IReadOnlyList<string>> Migrations { get; init; }
 
-    /// <summary>Tells which privacy key belongs to it; the key itself cannot be had from it.</summary>
+    /// <summary>The fingerprint of the privacy key. The key cannot be derived from it.</summary>
     public required string PrivacyKey { get; init; }
 
     public IReadOnlyList<StoredFile> Contents { get; init; } = [];
@@ -48,8 +52,10 @@ internal sealed record BackupManifest
         await File.WriteAllTextAsync(
             Path.Combine(folder, FileName), JsonSerializer.Serialize(this, _json), cancellation);
 
-    /// <summary>Reads the manifest of a backup that is whole, and that this release can restore.</summary>
-    /// <exception cref="SetupException">It is not; says why.</exception>
+    /// <summary>
+    /// Reads the manifest and verifies that the backup is complete and that this release can restore it.
+    /// </summary>
+    /// <exception cref="SetupException">The backup is incomplete, damaged or from a newer release.</exception>
     public static async Task<BackupManifest> ReadAsync(
         string folder, Action<string> report, CancellationToken cancellation)
     {
@@ -57,7 +63,7 @@ internal sealed record BackupManifest
         if (!File.Exists(path))
         {
             throw new SetupException(Directory.Exists(folder)
-                ? $"{folder} is no complete backup: it has no {FileName}."
+                ? $"{folder} is not a complete backup: it has no {FileName}."
                 : $"There is no folder {folder}.");
         }
 
@@ -91,8 +97,8 @@ internal sealed record BackupManifest
         if (Format > NewestFormat || newer.Length > 0)
         {
             throw new SetupException(
-                "The backup is of a newer release: restore it with that one, or a later one."
-                + (newer.Length > 0 ? $" Not known here: {string.Join(", ", newer)}." : ""));
+                "The backup is from a newer release. Restore it with that release or a later one."
+                + (newer.Length > 0 ? $" Unknown migrations: {string.Join(", ", newer)}." : ""));
         }
     }
 

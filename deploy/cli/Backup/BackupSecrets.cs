@@ -7,8 +7,7 @@ using Ecom.Cli.Services;
 namespace Ecom.Cli.Backup;
 
 /// <summary>
-/// What belongs to a backup and must not lie in it: the key that personal data is hashed with, and API keys in clear
-/// text.
+/// The secrets that are stored outside a backup: the key for hashing personal data, and the plain-text API keys.
 /// </summary>
 internal sealed record BackupSecrets
 {
@@ -17,13 +16,13 @@ internal sealed record BackupSecrets
 
     public required string PrivacyKey { get; init; }
 
-    /// <summary>By client.</summary>
+    /// <summary>The API keys, by client.</summary>
     public required IReadOnlyDictionary<string, string> ApiKeys { get; init; }
 
-    /// <summary>Where they are, unless another file is named: next to the backup.</summary>
+    /// <summary>Returns the default path of the secrets file, next to the backup.</summary>
     public static string PathFor(string backup) => backup + ".secrets.json";
 
-    /// <summary>A text that tells one key from another, and from which the key cannot be had.</summary>
+    /// <summary>Returns a hash that identifies a key without revealing it.</summary>
     public static string Fingerprint(string privacyKey) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"fingerprint of {privacyKey}")))[..16];
 
@@ -33,7 +32,7 @@ internal sealed record BackupSecrets
         ApiKeys = ApiKeyFile.Read(instance),
     };
 
-    /// <exception cref="SetupException">It cannot be read, or belongs to another backup.</exception>
+    /// <exception cref="SetupException">The file cannot be read or belongs to another backup.</exception>
     public static async Task<BackupSecrets> ReadAsync(
         string path, BackupManifest backup, CancellationToken cancellation)
     {
@@ -64,10 +63,10 @@ internal sealed record BackupSecrets
         writer.Write(JsonSerializer.Serialize(this, _json));
     }
 
-    /// <summary>Gives them to an instance, in the place of its own.</summary>
+    /// <summary>Replaces the secrets of an instance with these.</summary>
     public void Restore(InstanceDirectory instance)
     {
-        // The privacy key last: a repeated restore takes it as the sign that the secrets are there.
+        // Write the privacy key last: a repeated restore treats it as proof that the secrets were restored.
         ApiKeyFile.Restore(instance, ApiKeys);
         instance.SetSecret(ServiceEnvironment.PrivacyKey, PrivacyKey);
     }

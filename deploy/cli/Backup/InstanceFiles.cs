@@ -4,7 +4,7 @@ using Ecom.Cli.Services;
 namespace Ecom.Cli.Backup;
 
 /// <summary>
-/// The files of an instance that belong to its shop, whatever servers it runs on: description, accepted keys, models.
+/// Saves and restores the server-independent files of an instance: shop settings, accepted keys and models.
 /// </summary>
 internal static class InstanceFiles
 {
@@ -21,17 +21,17 @@ internal static class InstanceFiles
             }
             catch (Exception gone) when (gone is FileNotFoundException or DirectoryNotFoundException)
             {
-                // A service deleted it meanwhile: it is not wanted any more.
+                // A service deleted the file in the meantime, so it is no longer needed.
             }
         }
     }
 
-    /// <summary>Puts them in the place of those that the instance has.</summary>
-    /// <param name="folder">Where they were saved.</param>
+    /// <summary>Replaces the files of an instance with the saved ones.</summary>
+    /// <param name="folder">The folder with the saved files.</param>
     /// <param name="instance">The instance.</param>
     /// <param name="savedAt">
-    /// When this shop saved them; null if another one did. Accepted keys that were changed since stay as they are: what
-    /// was revoked must not come back. So does its retention.
+    /// The time at which this shop saved them; null if another shop did. Keys changed since then are kept, so that
+    /// revoked keys stay revoked. The shop's retention settings are kept too.
     /// </param>
     public static void Restore(string folder, InstanceDirectory instance, DateTimeOffset? savedAt)
     {
@@ -60,12 +60,12 @@ internal static class InstanceFiles
             .ToDictionary());
     }
 
-    /// <summary>Waits until what was written to the disks of these paths would survive a power cut.</summary>
+    /// <summary>Flushes the file systems of the given paths to disk.</summary>
     /// <remarks>.NET cannot flush a folder, which a new or renamed file needs.</remarks>
     public static Task FlushAsync(string[] paths, CancellationToken cancellation) =>
         ExternalCommand.RunAsync("sync", ["-f", "--", .. paths], cancellation);
 
-    // Neither what a running training writes, nor the keys of the console's sessions, which are secrets.
+    // Excludes temporary training files and the console's session keys, which are secrets.
     private static bool Stays(string file) =>
         !file.EndsWith(".part", StringComparison.Ordinal) && !file.EndsWith(".new", StringComparison.Ordinal)
         && file.Split('/') is not (["storage", _, "work" or "session-keys", ..]);

@@ -7,16 +7,16 @@ using StackExchange.Redis;
 namespace Ecom.Cli.Backup;
 
 /// <summary>
-/// What another state of the shop left in Redis and the broker: it would mix with what is restored. Only the
-/// platform's own keys and queues are deleted.
+/// Deletes stale data from Redis and the broker, so that it does not mix with restored data. Only the platform's own
+/// keys and queues are deleted.
 /// </summary>
 internal static class Leftovers
 {
     private const int KeysAtOnce = 1_000;
     private static readonly string[] _delays = ["10s", "1m", "10m", "1h"];
 
-    /// <summary>Makes sure that both servers can be used, before anything is changed.</summary>
-    /// <exception cref="SetupException">One does not answer, or refuses the password.</exception>
+    /// <summary>Verifies that both servers are usable before anything is changed.</summary>
+    /// <exception cref="SetupException">A server does not respond or rejects the password.</exception>
     public static async Task CheckAsync(InfrastructureAddresses servers, CancellationToken cancellation)
     {
         try
@@ -38,7 +38,7 @@ internal static class Leftovers
         }
     }
 
-    /// <summary>No service may run.</summary>
+    /// <summary>Deletes the keys and queues. All services must be stopped.</summary>
     public static async Task DeleteAsync(InfrastructureAddresses servers, CancellationToken cancellation)
     {
         await DeleteKeysAsync(servers.Redis, cancellation);
@@ -59,14 +59,14 @@ internal static class Leftovers
                 var keys = server.KeysAsync(database.Database, $"{service.Name}:*", KeysAtOnce);
                 await foreach (var some in keys.Chunk(KeysAtOnce).WithCancellation(cancellation))
                 {
-                    // One by one, as keys of a cluster may lie on several nodes.
+                    // Delete one by one, because a cluster may keep the keys on different nodes.
                     await Task.WhenAll(some.Select(key => database.KeyDeleteAsync(key)));
                 }
             }
         }
     }
 
-    // The services declare them again when they start; one that is not there is none to delete.
+    // The services declare their queues again at start-up. Deleting a missing queue is harmless.
     private static async Task DeleteQueuesAsync(Uri address, CancellationToken cancellation)
     {
         var consumed = ServiceDefinition.All.SelectMany(service => Subscribers.Of(service.Name)).ToArray();

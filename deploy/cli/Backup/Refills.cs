@@ -3,10 +3,10 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Backup;
 
-/// <summary>Waits until recommendation's lists and profiling's profiles are in Redis again.</summary>
+/// <summary>Waits until recommendation's lists and profiling's profiles have been rebuilt in Redis.</summary>
 internal sealed class Refills(SystemClient client, TimeSpan poll)
 {
-    // Without its model, recommendation never finishes. Both services answer meanwhile.
+    // Recommendation never finishes without its model. Both services serve requests in the meantime.
     private const int MostPollsWithoutProgress = 150;
 
     public async Task WaitAsync(Action<string> report, CancellationToken cancellation)

@@ -4,7 +4,9 @@ using Npgsql;
 
 namespace Ecom.Cli.Backup;
 
-/// <summary>Fills a database of its own from a backup; it takes the place of the shop's when it is whole.</summary>
+/// <summary>
+/// Restores a backup into a temporary database, which replaces the shop's database once it is complete.
+/// </summary>
 /// <param name="administrator">Npgsql connection string of a role that may create databases and roles.</param>
 /// <param name="owners">Schemas with their owners.</param>
 internal sealed class RestoredDatabase(string administrator, IReadOnlyList<SchemaOwner> owners)
@@ -12,7 +14,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     private const string Unfinished = EcomSystem.Database + "_unfinished";
     private static readonly TimeSpan _betweenReports = TimeSpan.FromSeconds(2);
 
-    /// <summary>Events that the shop's database holds; null if there is no shop.</summary>
+    /// <summary>Returns the number of events in the shop's database; null if there is no shop.</summary>
     public async Task<long?> CountEventsAsync(CancellationToken cancellation)
     {
         try
@@ -28,9 +30,9 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         }
     }
 
-    /// <summary>Reads the backup; the shop's database is not touched.</summary>
-    /// <returns>Messages that wait to be sent again.</returns>
-    /// <exception cref="SetupException">It cannot be read here; what there was of it is deleted.</exception>
+    /// <summary>Loads the backup without changing the shop's database.</summary>
+    /// <returns>The number of messages queued for republishing.</returns>
+    /// <exception cref="SetupException">The backup cannot be loaded. The temporary database is dropped.</exception>
     public async Task<long> FillAsync(
         string folder, BackupManifest backup, Action<string> report, CancellationToken cancellation)
     {
@@ -41,7 +43,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
             await using var restored = await OpenAsync(Unfinished, cancellation);
             if (await CountAsync(restored, cancellation) is var events && events != backup.Events)
             {
-                throw new SetupException($"{events:N0} events came out of a backup of {backup.Events:N0}.");
+                throw new SetupException($"{events:N0} events were restored, but the backup has {backup.Events:N0}.");
             }
 
             report("preparing tables and messages");
@@ -57,7 +59,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         }
     }
 
-    /// <summary>Puts the filled database in the place of the shop's, which is deleted.</summary>
+    /// <summary>Drops the shop's database and replaces it with the restored one.</summary>
     public async Task TakeOverAsync(CancellationToken cancellation)
     {
         await DropAsync(EcomSystem.Database, cancellation);
@@ -73,11 +75,11 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         if (connection.PostgreSqlVersion.Major < backup.PostgresVersion)
         {
             throw new SetupException(
-                $"The backup is of PostgreSQL {backup.PostgresVersion}, and this server is of version "
+                $"The backup is from PostgreSQL {backup.PostgresVersion}, but this server has version "
                 + $"{connection.PostgreSqlVersion.Major}. Restore it into one that is not older.");
         }
 
-        // The backup brings them with all that is in them.
+        // The dump recreates the schemas.
         await RunAsync(
             connection, string.Concat(owners.Select(owner => $"drop schema {owner.Schema};")), cancellation);
         report($"reading {backup.Events:N0} events, tables of {backup.TableBytes / 1e6:N0} MB");
@@ -92,7 +94,7 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         await reading;
     }
 
-    // Queues have to be bound again before anything is sent, and what Redis held is made again.
+    // Queues must be bound again before anything is published, and the Redis state must be rebuilt.
     private static async Task ForgetServersAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
         foreach (var schema in ServiceDefinition.All.Select(service => service.Schema))
@@ -108,8 +110,8 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
         }
     }
 
-    // Readers of the log went on after the backup. As in ingestion's LogContinuation, new entries are numbered from the
-    // microseconds since 1970, which is beyond every cursor.
+    // Log readers may have advanced past the backup. As in ingestion's LogContinuation, new entries are numbered from
+    // the microseconds since 1970, which is beyond every cursor.
     private static Task PassReadersAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
         const string Sql = """

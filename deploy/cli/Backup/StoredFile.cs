@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 namespace Ecom.Cli.Backup;
 
 /// <summary>A file of a backup.</summary>
-/// <param name="Path">Below the backup's folder, with slashes.</param>
+/// <param name="Path">The path relative to the backup folder, with slashes.</param>
 /// <param name="Bytes">Its length.</param>
 /// <param name="Sha256">Lower-case hex.</param>
 internal sealed record StoredFile(string Path, long Bytes, string Sha256)
@@ -15,7 +15,7 @@ internal sealed record StoredFile(string Path, long Bytes, string Sha256)
         return new StoredFile(path, file.Length, Convert.ToHexStringLower(hash));
     }
 
-    /// <summary>What is wrong with the file in this folder; null if nothing.</summary>
+    /// <summary>Verifies the file in a folder. Returns the problem, or null if the file is intact.</summary>
     public async Task<string?> FindFaultAsync(string folder, CancellationToken cancellation)
     {
         var file = new FileInfo(System.IO.Path.Combine(folder, Path));

@@ -4,14 +4,14 @@ using Npgsql;
 
 namespace Ecom.Cli.Backup;
 
-/// <summary>Writes what makes up a shop into a folder, while the system runs.</summary>
+/// <summary>Backs up a shop to a folder while the system is running.</summary>
 /// <remarks>
-/// All services' tables are copied as one snapshot shows them. Of the messages that the broker holds at that moment
-/// nothing is written: <see cref="UnderWay"/> makes them again from the tables. Redis is filled from tables, too.
+/// The tables of all services are copied from one snapshot. Messages in the broker are not saved:
+/// <see cref="UnderWay"/> recreates them from the tables. Redis is rebuilt from the tables too.
 /// </remarks>
-/// <param name="instance">The instance whose shop it is.</param>
+/// <param name="instance">The instance to back up.</param>
 /// <param name="administrator">Npgsql connection string of PostgreSQL's administrator.</param>
-/// <param name="clock">Tells when the backup was taken.</param>
+/// <param name="clock">Provides the time of the backup.</param>
 internal sealed class SystemBackup(InstanceDirectory instance, string administrator, TimeProvider clock)
 {
     private const UnixFileMode OwnerOnly =
@@ -20,14 +20,14 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
     private static readonly TimeSpan _betweenReports = TimeSpan.FromSeconds(2);
     private static readonly string[] _schemas = [.. ServiceDefinition.All.Select(service => service.Schema)];
 
-    /// <summary>Free space of the disk that a folder is on.</summary>
+    /// <summary>Returns the free space on the disk that contains a folder.</summary>
     public Func<string, long> FreeBytes { get; init; } = folder => new DriveInfo(folder).AvailableFreeSpace;
 
-    /// <param name="folder">Made by it; what is there already stays.</param>
+    /// <param name="folder">The folder to create. Existing files are never overwritten.</param>
     /// <param name="secrets">A new file outside of the folder.</param>
-    /// <param name="report">Called with how far it is.</param>
-    /// <param name="cancellation">Ends it; what was written is deleted.</param>
-    /// <exception cref="SetupException">There is no backup; says why.</exception>
+    /// <param name="report">Receives progress messages.</param>
+    /// <param name="cancellation">Cancels the backup and deletes the partial output.</param>
+    /// <exception cref="SetupException">The backup failed.</exception>
     public async Task<BackupManifest> RunAsync(
         string folder, string secrets, Action<string> report, CancellationToken cancellation)
     {
@@ -66,28 +66,28 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
     {
         if (File.Exists(folder) || (Directory.Exists(folder) && Directory.EnumerateFileSystemEntries(folder).Any()))
         {
-            throw new SetupException($"{folder} is there already, and is not overwritten. Name a new folder.");
+            throw new SetupException($"{folder} already exists. Specify a new folder.");
         }
 
         if (Directory.Exists(unfinished))
         {
             throw new SetupException(
-                $"{unfinished} is there: another backup writes it, or was killed. Delete it if none runs.");
+                $"{unfinished} exists: another backup is running or was killed. Delete it if none is running.");
         }
 
         if (File.Exists(secrets))
         {
-            throw new SetupException($"{secrets} is there already, and is not overwritten. Name a new file: --secrets");
+            throw new SetupException($"{secrets} already exists. Specify a new file with --secrets.");
         }
 
         if (IsBelow(folder, instance.Root))
         {
-            throw new SetupException($"{folder} lies in the system's own folder, and would be lost with it.");
+            throw new SetupException($"{folder} is inside the system's own folder and would be lost with it.");
         }
 
         if (IsBelow(secrets, folder))
         {
-            throw new SetupException("The secrets must not lie in the backup: whoever finds it could read both.");
+            throw new SetupException("The secrets file must be outside the backup, or a leak would expose both.");
         }
 
         Directory.CreateDirectory(Path.GetDirectoryName(folder)!);
@@ -116,7 +116,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
         report($"{manifest.Events:N0} events, tables of {manifest.TableBytes / 1e6:N0} MB");
         await DumpAsync(snapshot!, folder, report, cancellation);
 
-        // After the tables: a model that they name lies on disk by then.
+        // Copy files after the tables, so that every model they refer to is already on disk.
         report("copying models and settings");
         InstanceFiles.Save(instance, Path.Combine(folder, BackupManifest.Files));
         manifest = manifest with { Contents = await MeasureAsync(folder, cancellation) };
@@ -180,7 +180,7 @@ internal sealed class SystemBackup(InstanceDirectory instance, string administra
         };
     }
 
-    // Packed, tables take less than half of their space on the server.
+    // Compressed tables need less than half of their size on the server.
     private void RequireSpace(string folder, long tableBytes)
     {
         var models = new DirectoryInfo(Path.Combine(instance.Root, "storage"));

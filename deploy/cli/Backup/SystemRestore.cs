@@ -5,15 +5,15 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Backup;
 
-/// <summary>Makes a shop again from its backup, on whatever servers, and starts the system.</summary>
+/// <summary>Restores a shop from a backup onto any servers and starts the system.</summary>
 internal sealed class SystemRestore(InstanceDirectory instance)
 {
     private static readonly TimeSpan _poll = TimeSpan.FromSeconds(2);
     private readonly EcomSystem _system = new(instance);
 
-    /// <summary>Returns when everything that the backup knows can be asked for.</summary>
+    /// <summary>Restores the backup and returns when all of its data can be queried.</summary>
     /// <exception cref="SetupException">
-    /// The backup cannot be used, or a shop is in its way; then nothing was changed.
+    /// The backup is unusable or a shop already exists. Nothing was changed.
     /// </exception>
     public async Task<BackupManifest> RunAsync(
         string folder, RestoreOptions options, Action<string> report, CancellationToken cancellation)
@@ -26,7 +26,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
             if (!options.Replace)
             {
                 throw new SetupException(
-                    "The system runs. To stop it and put the backup in the place of its shop: --replace");
+                    "The system is running. Use --replace to stop it and replace its data with the backup.");
             }
 
             await _system.DownAsync(purge: false, report, cancellation);
@@ -63,12 +63,12 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         }
 
         report(events is null
-            ? $"the shop becomes what it was at {backup.TakenAt:u}"
-            : $"the shop of {events:N0} events is replaced by what it was at {backup.TakenAt:u}");
+            ? $"restoring the shop as of {backup.TakenAt:u}"
+            : $"the shop of {events:N0} events is replaced by the backup from {backup.TakenAt:u}");
         var messages = await database.FillAsync(folder, backup, report, cancellation);
         report($"{messages:N0} messages are sent again; services skip those they already have");
 
-        // Up to here nothing of the instance has changed; from here on it takes a moment.
+        // The instance is unchanged up to this point. The remaining steps are quick.
         UnfinishedRestore.Begin(instance, folder);
         report("switching to the restored shop");
         await database.TakeOverAsync(cancellation);
@@ -83,7 +83,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
     private bool IsShopOf(BackupManifest backup) =>
         BackupSecrets.Fingerprint(instance.Secret(ServiceEnvironment.PrivacyKey)) == backup.PrivacyKey;
 
-    // Null: the instance has the right key already, or the user does without.
+    // Returns null if the instance already has the right key or the user restores without secrets.
     private async Task<BackupSecrets?> FindSecretsAsync(
         string folder, BackupManifest backup, RestoreOptions options, CancellationToken cancellation)
     {
@@ -101,7 +101,7 @@ internal sealed class SystemRestore(InstanceDirectory instance)
                 + "address from before, and customers who were erased may come back. Nothing was changed.");
     }
 
-    // Messages first: they are part of what Redis is filled from.
+    // Drain the messages first, because the Redis rebuild depends on them.
     private async Task CatchUpAsync(Action<string> report, CancellationToken cancellation)
     {
         using var client = new SystemClient(instance);

@@ -11,19 +11,20 @@ using Npgsql;
 namespace Ecom.Cli.Backup;
 
 /// <summary>
-/// Makes the messages again that the broker held when a database was copied, and puts them into the outboxes. More of
-/// them than needed do no harm: whoever had one knows it by its id.
+/// Recreates the messages that were in the broker when a database was copied and adds them to the outboxes. Extra
+/// messages are harmless, because consumers deduplicate by id.
 /// </summary>
 /// <remarks>
-/// What ingestion sent is in its log. Most consumers note each message in their inbox: what one of them lacks is sent
-/// again. Others know orders, payments and products by their own ids: these are sent again for some days, which is
-/// longer than a message waits that failed. Champions, segments and alerts are published again as they stand.
+/// Ingestion's messages are in its log. Most consumers record each message in their inbox, and messages missing from an
+/// inbox are republished. Others deduplicate orders, payments and products by their own ids; these are republished for
+/// several days, which is longer than a failed message waits. Champions, segments and alerts are republished in their
+/// current state.
 /// </remarks>
-/// <param name="connection">The administrator's, in the database, which nobody uses yet.</param>
+/// <param name="connection">An administrator connection to the restored database, which is not in use yet.</param>
 /// <param name="copiedAt">When the database was copied.</param>
 internal sealed class UnderWay(NpgsqlConnection connection, DateTimeOffset copiedAt)
 {
-    // As long as an inbox remembers by default.
+    // The default inbox retention.
     private const int DaysOfInbox = 14;
     private const int DaysWithoutInbox = 3;
 
@@ -44,7 +45,7 @@ internal sealed class UnderWay(NpgsqlConnection connection, DateTimeOffset copie
     // Fraud has no inbox for these: it reads the log itself when Redis is new.
     private static readonly string[] _keepInbox = ["feature-store", "recommendation", "profiling"];
 
-    /// <returns>How many wait in the outboxes now.</returns>
+    /// <returns>The number of messages now in the outboxes.</returns>
     public async Task<long> SendAgainAsync(CancellationToken cancellation)
     {
         await FindRecentAsync(cancellation);
@@ -72,7 +73,7 @@ internal sealed class UnderWay(NpgsqlConnection connection, DateTimeOffset copie
         return (long)(await count.ExecuteScalarAsync(cancellation))!;
     }
 
-    // Events of one message share its id; a link that an event showed is a message of its own.
+    // Events of one message share its id. An identity link found in an event is a separate message.
     private Task FindRecentAsync(CancellationToken cancellation) => RunAsync(
         $"""
         create temporary table recent as
@@ -98,7 +99,7 @@ internal sealed class UnderWay(NpgsqlConnection connection, DateTimeOffset copie
             ],
         });
 
-    // An inbox forgets its oldest rows first, and none that is younger than a day.
+    // An inbox deletes its oldest rows first and keeps every row for at least a day.
     private async Task FindMissingAsync(Type message, string schema, string queue, CancellationToken cancellation)
     {
         await RunAsync("create temporary table if not exists missing (id uuid primary key)", cancellation);

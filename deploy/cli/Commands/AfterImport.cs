@@ -7,12 +7,12 @@ using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>What follows an import that was sent: the first models, and what the shop can use now.</summary>
+/// <summary>Trains the first models after an import and lists the features that the shop can now use.</summary>
 internal static class AfterImport
 {
-    /// <param name="target">Where the import went.</param>
-    /// <param name="trains">Whether to train; only the system of this folder lets the command do it.</param>
-    /// <param name="cancellation">Stops waiting. Runs that were started go on.</param>
+    /// <param name="target">The target of the import.</param>
+    /// <param name="trains">Whether to train. Only the local system can be trained by the command.</param>
+    /// <param name="cancellation">Stops waiting. Runs that have started continue.</param>
     public static async Task RunAsync(IngestionTarget target, bool trains, CancellationToken cancellation)
     {
         if (await target.TryGetAsync("v1/summary", TimeSpan.FromSeconds(10), cancellation) is { } summary)
@@ -36,7 +36,7 @@ internal static class AfterImport
 
         try
         {
-            Terminal.Write("Everything is sent. Models and forecasts follow; --no-training leaves them out.");
+            Terminal.Write("Everything is sent. Models and forecasts follow; --no-training skips them.");
             using var client = new SystemClient(new InstanceDirectory(Repository.MainInstance));
             await Terminal.RunAsync("training", async report =>
                 reasons = await new FirstModels(client).TrainAsync(wanted, report, cancellation));

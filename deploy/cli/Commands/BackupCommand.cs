@@ -15,7 +15,7 @@ internal static class BackupCommand
         {
             Description = "File for privacy key and API keys. Default: FOLDER.secrets.json, next to the folder.",
         };
-        var command = new Command("backup", "Copies the whole shop into a folder, while the system runs.")
+        var command = new Command("backup", "Backs up the shop to a folder while the system is running.")
         {
             folder, secrets,
         };
@@ -24,7 +24,7 @@ internal static class BackupCommand
         return command;
     }
 
-    /// <summary>The whole path, as a name to which something may be added.</summary>
+    /// <summary>Returns the full path without a trailing separator, so that a suffix can be appended.</summary>
     public static string FolderOf(string folder) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
 
     private static async Task<int> RunAsync(string folder, string? secretsFile, CancellationToken cancellation)
@@ -38,7 +38,7 @@ internal static class BackupCommand
         Terminal.Write(
             $"{folder}: {manifest!.Events:N0} events, {manifest.Contents.Sum(file => file.Bytes) / 1e6:N0} MB, "
             + $"as of {manifest.TakenAt:u}");
-        Terminal.Write($"{secrets}: the privacy key and the API keys. Keep this file somewhere else than the backup.");
+        Terminal.Write($"{secrets}: the privacy key and the API keys. Store this file separately from the backup.");
         return 0;
     }
 }

@@ -15,18 +15,18 @@ internal static class DemoCommand
         var data = new Option<string?>("--data")
         {
             Description =
-                "A shop's export, as ./ecom import takes it, its dates moved to the present; else the simulated shop.",
+                "A shop export to import, with its dates moved to the present. Default: a simulated shop.",
         };
         var keepDates = new Option<bool>("--keep-dates") { Description = "Leaves the dates of the file as they are." };
         var json = new Option<string?>("--json") { Description = "File for the answers as JSON." };
         var seed = new Option<int>("--seed")
         {
-            Description = "Same seed, same simulated shop.",
+            Description = "Random seed of the simulated shop.",
             DefaultValueFactory = _ => 1,
         };
         var docker = new Option<bool>("--docker") { Description = "Servers as containers of a Docker engine." };
         var command = new Command(
-            "demo", "Starts everything, loads a shop, trains, and shows what each service answers.")
+            "demo", "Starts everything, loads a shop, trains, and shows each service's results.")
         {
             data, keepDates, json, seed, docker,
         };

@@ -12,7 +12,7 @@ internal static class DownCommand
     public static Command Create()
     {
         var purge = new Option<bool>("--purge") { Description = "Also deletes all data, secrets and logs." };
-        var command = new Command("down", "Stops everything that was started, tests' servers included.") { purge };
+        var command = new Command("down", "Stops everything that was started, including test servers.") { purge };
         command.SetAction((parsed, cancellation) => RunAsync(parsed.GetValue(purge), cancellation));
         return command;
     }

@@ -15,7 +15,7 @@ internal static class ErrorsCommand
     private static readonly Option<string?> _queue = new("--queue") { Description = "Only of this consumer's queue." };
     private static readonly Option<string?> _type = new("--type")
     {
-        Description = "Only messages of this name, full or its last part: OrderPlaced.",
+        Description = "Filters by full or short message type name, such as OrderPlaced.",
     };
 
     private static readonly Option<bool> _json = new("--json") { Description = "Prints JSON." };
@@ -36,7 +36,7 @@ internal static class ErrorsCommand
         state.AcceptOnlyFromAmong("parked", "replayed", "discarded", "all");
         var limit = new Option<int>("--limit")
         {
-            Description = "Most messages of each service, 1 to 500. Default 20.",
+            Description = "Maximum messages per service, 1 to 500. Default 20.",
             DefaultValueFactory = _ => 20,
         };
         limit.Validators.Add(result =>
@@ -58,7 +58,7 @@ internal static class ErrorsCommand
     private static Command Show()
     {
         var id = new Argument<Guid>("id") { Description = "Id from the list." };
-        var command = new Command("show", "One failed message: fault, stack, headers, body.") { id, _service, _json };
+        var command = new Command("show", "Shows a message's error, stack, headers and body.") { id, _service, _json };
         command.SetAction(async (parsed, cancellation) =>
         {
             using var client = Client();
@@ -90,7 +90,7 @@ internal static class ErrorsCommand
         {
             if (result.GetResult(ids) is null && result.GetResult(all) is null && !IsNarrowed(result))
             {
-                result.AddError("Name ids, or --service, --queue or --type, or --all.");
+                result.AddError("Specify ids, or --service, --queue or --type, or --all.");
             }
         });
         command.SetAction((parsed, cancellation) => HandleAsync(
@@ -108,7 +108,7 @@ internal static class ErrorsCommand
         var ids = Ids();
         var reason = new Option<string>("--reason")
         {
-            Description = "Why they can be discarded; kept with them.",
+            Description = "The reason for discarding, which is stored with the messages.",
             Required = true,
         };
         var command = new Command("discard", "Discards parked messages: they will never have an effect.")
@@ -119,7 +119,7 @@ internal static class ErrorsCommand
         {
             if (result.GetResult(ids) is null && result.GetResult(_queue) is null && result.GetResult(_type) is null)
             {
-                result.AddError("Name ids, or --queue or --type.");
+                result.AddError("Specify ids, or --queue or --type.");
             }
         });
         command.SetAction((parsed, cancellation) => HandleAsync(
@@ -148,7 +148,7 @@ internal static class ErrorsCommand
             }
             catch (SetupException refusal)
             {
-                // What the others have is worth seeing, the more so when one is down.
+                // Still show the results of the other services when one is down.
                 silent[service] = refusal.Message;
             }
         }
@@ -208,7 +208,7 @@ internal static class ErrorsCommand
     private static FailedFilter Filter(ParseResult parsed) => new(
         parsed.GetValue(_service), ValueOf(parsed, _queue), ValueOf(parsed, _type));
 
-    // Not every one of the commands has every option.
+    // Not every subcommand has every option.
     private static string? ValueOf(ParseResult parsed, Option<string?> option) =>
         parsed.GetResult(option) is null ? null : parsed.GetValue(option);
 
@@ -219,7 +219,7 @@ internal static class ErrorsCommand
 
     private static Argument<Guid[]> Ids() => new("id")
     {
-        Description = "Ids from the list; without them what the options say.",
+        Description = "Ids from the list. If omitted, the options select the messages.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 

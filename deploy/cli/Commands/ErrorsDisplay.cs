@@ -5,7 +5,7 @@ using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>What <c>./ecom errors</c> shows.</summary>
+/// <summary>Formats the output of <c>./ecom errors</c>.</summary>
 internal static class ErrorsDisplay
 {
     private const int LongestFault = 100;
@@ -74,7 +74,7 @@ internal static class ErrorsDisplay
         var all = counts.Values.Sum();
         if (all == 0)
         {
-            AnsiConsole.WriteLine("Nothing of the kind is parked.");
+            AnsiConsole.WriteLine("No matching messages are parked.");
         }
 
         foreach (var (service, count) in counts.Where(pair => pair.Value > 0))

@@ -6,15 +6,17 @@ using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>Says in a few lines what was understood of a shop's files.</summary>
+/// <summary>Summarises how a shop's files were interpreted.</summary>
 internal static class HistoryDisplay
 {
     private const int MostShown = 4;
     private const int LongestName = 40;
     private static readonly CultureInfo _english = CultureInfo.InvariantCulture;
 
-    /// <summary>A line for each table, then what they come to together.</summary>
-    /// <remarks>What a cell holds must neither break a line nor steer the terminal.</remarks>
+    /// <summary>Returns one line per table, followed by the totals.</summary>
+    /// <remarks>
+    /// Control characters are replaced, so that cell values cannot break lines or control the terminal.
+    /// </remarks>
     public static IEnumerable<string> Lines(History history, ImportReport report, ShopSettings shop) =>
         AsWritten(history, report, shop)
             .Select(line => string.Concat(line.Select(letter => char.IsControl(letter) ? ' ' : letter)));
@@ -125,7 +127,7 @@ internal static class HistoryDisplay
         var name = table.Mapping.Title ?? table.Mapping.Name;
         var isWithoutGoods = table.Mapping.Holds == RecordKind.Orders && !table.Has(Targets.Product);
         return $"{table.Table.Name}: " + Joined(name, Count(table.Rows, "line"), times, table.Table.Form,
-            isWithoutGoods ? "does not say what was bought" : null,
+            isWithoutGoods ? "has no product column" : null,
             table.LeftOut.Count > 0 ? $"left out: {Counts(table.LeftOut)}" : null,
             table.Ignored.Count > 0 ? $"unreadable values ignored: {Counts(table.Ignored)}" : null,
             table.NotRead.Count > 0 ? $"columns not read: {Names(table.NotRead)}" : null);

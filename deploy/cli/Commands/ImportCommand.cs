@@ -22,28 +22,28 @@ internal static class ImportCommand
 
     private static readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Shows what was understood and sends nothing. Returns 1 if a line would be refused.",
+        Description = "Previews the import and sends nothing. Returns 1 if a line would be rejected.",
     };
 
     private static readonly Option<bool> _yes = new("--yes") { Description = "Sends without asking." };
     private static readonly Option<string?> _map = new("--map")
     {
-        Description = "A file that says what the columns mean; see docs/connect/importing.md.",
+        Description = "A column mapping file; see docs/connect/importing.md.",
     };
 
     private static readonly Option<string?> _saveMap = new("--save-map")
     {
-        Description = "Writes what was recognised to a file, as a start for your own mapping.",
+        Description = "Saves the detected mapping to a file that you can edit.",
     };
 
     private static readonly Option<string?> _dates = new("--dates")
     {
-        Description = "What comes first in dates such as 05/03/2026.",
+        Description = "The order of day and month in dates such as 05/03/2026.",
     };
 
     private static readonly Option<string?> _decimal = new("--decimal")
     {
-        Description = "The decimal sign of numbers.",
+        Description = "The decimal separator.",
     };
 
     private static readonly Option<string?> _ids = new("--ids")
@@ -58,17 +58,17 @@ internal static class ImportCommand
 
     private static readonly Option<string?> _encoding = new("--encoding")
     {
-        Description = "Encoding of text, such as windows-1251; else UTF-8, UTF-16 or cp1252 by what fits.",
+        Description = "Encoding of text, such as windows-1251. Default: detects UTF-8, UTF-16 or cp1252.",
     };
 
     private static readonly Option<string?> _timeZone = new("--time-zone")
     {
-        Description = "Zone of times that state none, such as Europe/Berlin; else the shop's.",
+        Description = "Time zone for times without one, such as Europe/Berlin. Default: the shop's.",
     };
 
     private static readonly Option<string?> _currency = new("--currency")
     {
-        Description = "Currency of amounts that state none, such as EUR; else the shop's.",
+        Description = "Currency for amounts without one, such as EUR. Default: the shop's.",
     };
 
     private static readonly Option<bool> _moveToPresent = new("--move-to-present")
@@ -78,23 +78,23 @@ internal static class ImportCommand
 
     private static readonly Option<bool> _noTraining = new("--no-training")
     {
-        Description = "Ends when all is sent, without training first models: use it while more files are to come.",
+        Description = "Skips training the first models. Use it when more files will follow.",
     };
 
     private static readonly Option<string?> _rejected = new("--rejected")
     {
-        Description = "File for rows that cannot be taken; with several files a folder. Else .local/imports.",
+        Description = "File for rejected rows, or a folder for several files. Default: .local/imports.",
     };
 
     private static readonly Option<string?> _json = new("--json") { Description = "File for the summary as JSON." };
     private static readonly Option<string?> _url = new("--url")
     {
-        Description = "Address of ingestion; else that of the running system.",
+        Description = "URL of the ingestion service. Default: the running system.",
     };
 
     private static readonly Option<string?> _key = new("--key") { Description = "API key with the scope ingest." };
 
-    /// <summary>Where unfinished imports and the shop that was loaded last are kept.</summary>
+    /// <summary>The folder that stores unfinished imports and the last imported shop.</summary>
     public static string StateFolder => Path.Combine(Repository.MainInstance, "imports");
 
     public static Command Create()
@@ -179,7 +179,7 @@ internal static class ImportCommand
 
     private static bool IsHere(ParseResult parsed) => parsed.GetValue(_url) is null;
 
-    // A dry run needs no system, but takes currency and time zone of one that runs.
+    // A dry run needs no system, but uses the currency and time zone of a running one.
     private static IngestionTarget? FindTarget(ParseResult parsed, bool isDry)
     {
         try
@@ -236,7 +236,7 @@ internal static class ImportCommand
     private static string Ask(OpenQuestion question) => AnsiConsole.Prompt(
         new SelectionPrompt<string>().Title(Markup.Escape(question.Text)).AddChoices(question.Answers));
 
-    // A script may answer too: echo y | ./ecom import FILE.
+    // Scripts can confirm too: echo y | ./ecom import FILE.
     private static bool IsWanted(Uri address)
     {
         AnsiConsole.Write($"Send to {address}? [y/N] ");
@@ -251,7 +251,7 @@ internal static class ImportCommand
         return isWanted;
     }
 
-    // The first release had this one format.
+    // The first release supported only this format.
     private static Command OnlineRetail()
     {
         var file = new Argument<string>("file") { Description = "The file." };

@@ -3,20 +3,20 @@ using System.CommandLine;
 namespace Ecom.Cli.Commands;
 
 /// <summary>
-/// <c>./ecom bench</c> and <c>./ecom evaluate</c>, for the list of commands: the script starts tests/Ecom.Lab for them,
-/// which needs what no shop runs.
+/// Placeholders that list <c>./ecom bench</c> and <c>./ecom evaluate</c> in the help. The script runs tests/Ecom.Lab
+/// for them, which has dependencies that shops do not need.
 /// </summary>
 internal static class LabCommands
 {
     public static Command Bench() => Of("bench", "Measures the running system.");
 
-    public static Command Evaluate() => Of("evaluate", "Measures the quality of models on files of known form.");
+    public static Command Evaluate() => Of("evaluate", "Measures the quality of models on files in known formats.");
 
     private static Command Of(string name, string description)
     {
         var command = new Command(name, description) { TreatUnmatchedTokensAsErrors = false };
         command.SetAction((Func<ParseResult, int>)(_ => throw new SetupException(
-            $"{name} is a program of its own, which is not in this package: run it in a clone of the repository.")));
+            $"{name} is a separate program that is not in this package. Run it in a clone of the repository.")));
         return command;
     }
 }

@@ -75,7 +75,7 @@ internal static class PlanCommand
             $"""
             Sends a sheet of {what} with the columns {columns}.
             It may be sent again: lines replace what was sent before.
-            Returns 1 if a line is wrong; the others are taken.
+            Returns 1 if a line is invalid; the other lines are accepted.
 
             Example: ./ecom plan {what} {what}.csv, with
 

@@ -4,15 +4,15 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>Sends a planner's sheet to forecasting as it is.</summary>
+/// <summary>Uploads a planning sheet to forecasting unchanged.</summary>
 internal static class PlanSheet
 {
-    /// <returns>What was taken, and the lines that are wrong.</returns>
-    /// <exception cref="SetupException">The service refuses the sheet or does not answer.</exception>
+    /// <returns>The number of accepted lines and the invalid lines.</returns>
+    /// <exception cref="SetupException">The service rejects the sheet or does not respond.</exception>
     public static async Task<JsonNode> SendAsync(
         HttpClient http, Uri address, FileInfo file, string? charset, CancellationToken cancellation)
     {
-        // Plans are put in place of older ones; what was seen elsewhere is added.
+        // Plans replace earlier ones. Market prices are appended.
         var method = address.AbsolutePath.EndsWith("market-prices", StringComparison.Ordinal)
             ? HttpMethod.Post
             : HttpMethod.Put;

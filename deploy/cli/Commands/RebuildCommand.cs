@@ -19,7 +19,7 @@ internal static class RebuildCommand
 
     private static readonly Option<int?> _verify = new("--verify")
     {
-        Description = $"Compares so many entities with the previous generation; default {Rebuild.DefaultVerified}.",
+        Description = $"Number of entities to compare with the previous generation; default {Rebuild.DefaultVerified}.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -33,7 +33,7 @@ internal static class RebuildCommand
     public static Command Create()
     {
         _service.AcceptOnlyFromAmong(Rebuild.Services);
-        var command = new Command("rebuild", "Rebuilds what a service keeps in Redis, while it runs.")
+        var command = new Command("rebuild", "Rebuilds a service's Redis state while it is running.")
         {
             _service, _verify, _fromLog, _asJson,
         };
@@ -94,7 +94,7 @@ internal static class RebuildCommand
 
         if (result.Compared is not { } compared)
         {
-            AnsiConsole.MarkupLine("[yellow]not compared: the generation before was lost[/]");
+            AnsiConsole.MarkupLine("[yellow]not compared: the previous generation was lost[/]");
         }
         else if (result.Differing is > 0 and var differing)
         {

@@ -3,7 +3,7 @@ using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>What came of the events and products of a transfer, as a table that adds up.</summary>
+/// <summary>Builds a table with the outcomes of a transfer's events and products, and their totals.</summary>
 internal static class ReportTable
 {
     public static Table Of(ImportReport report)
@@ -73,7 +73,7 @@ internal static class ReportTable
 
         foreach (var (reason, count) in report.RejectedProducts)
         {
-            Row(table, $"products refused: {reason}", count, null);
+            Row(table, $"products rejected: {reason}", count, null);
         }
     }
 

@@ -12,7 +12,7 @@ internal static class RestoreCommand
 
     private static readonly Option<bool> _check = new("--check")
     {
-        Description = "Only checks whether the backup is whole and fits this release.",
+        Description = "Only checks whether the backup is complete and compatible with this release.",
     };
 
     private static readonly Option<bool> _replace = new("--replace")
@@ -27,7 +27,7 @@ internal static class RestoreCommand
 
     private static readonly Option<bool> _withoutSecrets = new("--without-secrets")
     {
-        Description = "Goes on without that file, if it is lost; customers are then not recognised by older hashes.",
+        Description = "Continues if the secrets file is lost; customers are then not recognised by older hashes.",
     };
 
     private static readonly Option<bool> _docker = new("--docker")
@@ -42,7 +42,7 @@ internal static class RestoreCommand
 
     public static Command Create()
     {
-        var command = new Command("restore", "Makes the shop again from a backup, and starts the system.")
+        var command = new Command("restore", "Restores the shop from a backup and starts the system.")
         {
             _folder, _check, _replace, _secrets, _withoutSecrets, _docker, _changeServers,
         };
@@ -70,7 +70,7 @@ internal static class RestoreCommand
             : await new SystemRestore(new InstanceDirectory(Repository.MainInstance))
                 .RunAsync(folder, options, report, cancellation));
         Terminal.Write(parsed.GetValue(_check)
-            ? $"The backup is whole: {backup!.Events:N0} events, as of {backup.TakenAt:u}"
+            ? $"The backup is complete: {backup!.Events:N0} events, as of {backup.TakenAt:u}"
             : $"The shop is as it was at {backup!.TakenAt:u}, with {backup.Events:N0} events. "
                 + "To compare all services with them: ./ecom verify");
         return 0;

@@ -20,7 +20,7 @@ internal static class ShopCommand
         var command = new Command(
             "shop",
             """
-            Shows or changes the shop's settings. All services follow within seconds.
+            Shows or changes the shop's settings. All services apply changes within seconds.
 
             Example: ./ecom shop --name "Tea & Co" --country DE --time-zone Europe/Berlin --currency EUR --rate USD=0.92
             """)

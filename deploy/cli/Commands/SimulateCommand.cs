@@ -8,7 +8,7 @@ namespace Ecom.Cli.Commands;
 /// <summary><c>./ecom simulate</c></summary>
 internal static class SimulateCommand
 {
-    // Enough to see something move on every page of the console, little enough for a small machine.
+    // High enough to show activity on every console page, and low enough for a small machine.
     private const double DefaultLiveRate = 20;
 
     private static readonly Option<int?> _customers = new("--customers")
@@ -24,12 +24,12 @@ internal static class SimulateCommand
     private static readonly Option<int?> _seed = new("--seed") { Description = "Same seed, same shop; default 1." };
     private static readonly Option<double?> _rate = new("--rate")
     {
-        Description = "Events a second at most; default: as fast as they are taken, 20 with --live.",
+        Description = "Maximum events per second. Default: unlimited, or 20 with --live.",
     };
 
     private static readonly Option<int?> _live = new("--live")
     {
-        Description = "Streams live events for so many seconds.",
+        Description = "Streams live events for this many seconds.",
     };
 
     private static readonly Option<bool> _onTop = new("--on-top")
@@ -39,7 +39,7 @@ internal static class SimulateCommand
 
     private static readonly Option<string?> _url = new("--url")
     {
-        Description = "Address of ingestion; else that of the running system.",
+        Description = "URL of the ingestion service. Default: the running system.",
     };
 
     private static readonly Option<string?> _key = new("--key") { Description = "API key with the scope ingest." };

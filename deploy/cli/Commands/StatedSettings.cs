@@ -33,11 +33,11 @@ internal static class StatedSettings
     public static Option<string[]> Events { get; } = new("--event")
     {
         Description = "Adds a custom event that features and fraud rules count, such as \"Newsletter Signed Up\"; "
-            + "NAME=none removes one. Feature store and fraud start again for it, which takes seconds.",
+            + "NAME=none removes one. Feature store and fraud restart for it, which takes seconds.",
         AllowMultipleArgumentsPerToken = true,
     };
 
-    /// <summary>Puts what is stated in place of what was; false if nothing is stated.</summary>
+    /// <summary>Applies the given options to the shop's settings. Returns false if no option was given.</summary>
     public static bool Apply(ParseResult parsed, JsonObject shop)
     {
         var stated = false;
@@ -71,7 +71,7 @@ internal static class StatedSettings
         return stated;
     }
 
-    // The others stay: rules may count them.
+    // Keep the other events, because rules may count them.
     private static void StateEvent(JsonArray events, string stated)
     {
         if (stated.Split('=', 2) is [var name, "none"])

@@ -3,10 +3,10 @@ using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>How commands speak to their user.</summary>
+/// <summary>Runs commands and writes their console output.</summary>
 internal static class Terminal
 {
-    /// <summary>Runs what the arguments say, and tells what goes wrong.</summary>
+    /// <summary>Runs the command given by the arguments and reports failures.</summary>
     /// <returns>Exit code of the program.</returns>
     public static async Task<int> InvokeAsync(Command root, string[] args)
     {
@@ -38,7 +38,7 @@ internal static class Terminal
     }
 
     /// <summary>
-    /// Runs something that takes a while, with a line for each step and a sign of life on a terminal.
+    /// Runs a long operation, printing one line per step and showing a spinner on interactive terminals.
     /// </summary>
     public static async Task RunAsync(string title, Func<Action<string>, Task> work)
     {
@@ -61,6 +61,6 @@ internal static class Terminal
         }
     }
 
-    /// <summary>A line as it is: no markup, no wrapping.</summary>
+    /// <summary>Writes a line without markup or wrapping.</summary>
     public static void Write(string line) => AnsiConsole.Profile.Out.Writer.WriteLine(line);
 }

@@ -20,7 +20,7 @@ internal static class TestCommand
         var keep = new Option<bool>("--keep") { Description = "Leaves the tests' servers running for the next run." };
         var changed = new Option<string?>("--changed")
         {
-            Description = "Only tests that can reach what differs from a commit, or from what was pushed last.",
+            Description = "Only tests affected by changes since a commit, or since the last push.",
             HelpName = "COMMIT",
             Arity = ArgumentArity.ZeroOrOne,
         };
@@ -52,7 +52,7 @@ internal static class TestCommand
     {
         if (selection.Classes is { } classes)
         {
-            Terminal.Write($"The change can reach {classes.Count} test classes. Long ones run only if edited.");
+            Terminal.Write($"The change affects {classes.Count} test classes. Long ones run only if edited.");
         }
 
         var counts = new TestCounts(0, 0);
@@ -61,7 +61,7 @@ internal static class TestCommand
             InfrastructureAddresses? addresses = null;
             await Terminal.RunAsync("building", async report =>
             {
-                // The servers are installed and started meanwhile: that is mostly waiting.
+                // Install and start the servers during the build, since that is mostly waiting.
                 report("building everything");
                 var building = ReleaseBuild.RunAsync(Path.Combine(Repository.Root, "Ecom.sln"), cancellation);
                 var starting = unit || selection.IsSystem ? null : TestInfrastructure.StartAsync(report, cancellation);
@@ -104,20 +104,20 @@ internal static class TestCommand
             "--blame-hang-timeout", selection.IsSystem ? "30m" : "10m", "--blame-hang-dump-type", "none",
             "--filter", selection.FilterOf(project),
 
-            // Some unit tests wait for a timer or for each other: one more than there are cores keeps those busy.
+            // Some unit tests wait for timers or for each other, so one extra thread keeps the cores busy.
             .. project == UnitTests
                 ? ["--", $"xUnit.MaxParallelThreads={Environment.ProcessorCount + 1}"]
                 : Array.Empty<string>(),
         ]);
 
-        // 64 MB, in hexadecimal: many services in one process make new objects fast, and by default .NET collects them
-        // every 2 MB where the machine does not tell the size of the processor's cache.
+        // 64 MB, in hexadecimal. Many services in one process allocate quickly, and .NET collects every 2 MB by default
+        // if the machine does not report its CPU cache size.
         start.Environment["DOTNET_GCgen0size"] = "4000000";
 
-        // That no memory can be written and run at once protects a service, and costs tests a twentieth of their time.
+        // W^X memory protection benefits a service, but adds about 5 % to the test time.
         start.Environment["DOTNET_EnableWriteXorExecute"] = "0";
 
-        // Nothing that tests start runs long enough to gain from compiling by profile.
+        // Tests do not run long enough to benefit from profile-guided optimisation.
         start.Environment["DOTNET_TieredPGO"] = "0";
 
         // LightGBM's threads sleep between rounds instead of spinning on cores that other tests need.

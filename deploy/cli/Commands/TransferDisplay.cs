@@ -6,15 +6,17 @@ using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary>Shows how events go in, and what came of them.</summary>
+/// <summary>Shows the progress and the result of a transfer.</summary>
 internal static class TransferDisplay
 {
     private static readonly TimeSpan _lineEvery = TimeSpan.FromSeconds(5);
 
-    /// <summary>How reports are written as JSON.</summary>
+    /// <summary>The serializer options for reports.</summary>
     public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
-    /// <summary>Shows a transfer: a bar and a rate on a terminal, lines elsewhere, nothing for JSON.</summary>
+    /// <summary>
+    /// Runs a transfer. Shows a progress bar on a terminal, plain lines elsewhere, and nothing for JSON output.
+    /// </summary>
     public static async Task<ImportReport> RunAsync(
         bool silent, Func<Action<string, int, int>, Task<ImportReport>> transfer)
     {
@@ -67,7 +69,7 @@ internal static class TransferDisplay
                         return;
                     }
 
-                    // A resumed import begins somewhere in the middle: its rate counts from there.
+                    // A resumed import starts in the middle, so measure its rate from there.
                     first = first == 0 ? sent : first;
                     var rate = (sent - first) / Math.Max(0.001, watch.Elapsed.TotalSeconds);
                     bar.IsIndeterminate(false).MaxValue(all).Value(sent);

@@ -23,7 +23,7 @@ internal static class VerifyCommand
     {
         var sample = new Option<int>("--sample")
         {
-            Description = "How many customers, products, cards and devices to check, of each, at random.",
+            Description = "Random sample size for each of customers, products, cards and devices.",
             DefaultValueFactory = _ => DefaultSample,
         };
         var all = new Option<bool>("--all") { Description = "Checks all of them." };
@@ -85,6 +85,6 @@ internal static class VerifyCommand
 
         Terminal.Write(string.Create(
             CultureInfo.InvariantCulture,
-            $"{result.Events:N0} events, {result.Compared:N0} answers compared, {result.Differences.Count:N0} differ"));
+            $"{result.Events:N0} events, {result.Compared:N0} values compared, {result.Differences.Count:N0} differ"));
     }
 }

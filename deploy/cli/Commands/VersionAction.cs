@@ -5,7 +5,7 @@ using Ecom.Cli.Pack;
 
 namespace Ecom.Cli.Commands;
 
-/// <summary><c>./ecom --version</c>: the package's version, in a checkout its commit.</summary>
+/// <summary><c>./ecom --version</c>: prints the package version, or the commit in a checkout.</summary>
 internal sealed class VersionAction : AsynchronousCommandLineAction
 {
     public override async Task<int> InvokeAsync(ParseResult parseResult, CancellationToken cancellationToken = default)

@@ -3,20 +3,22 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>What is still under way between the services: outboxes and queues, as their health tells.</summary>
+/// <summary>
+/// Counts the messages in flight between services, using the outbox and queue sizes in their health reports.
+/// </summary>
 internal sealed class Backlog(SystemClient client)
 {
     private const int QuietReads = 3;
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(700);
 
-    // A message is in no count only for the moment in which it passes from one place to the next.
+    // A message is uncounted only briefly, while it moves from one place to the next.
     private static readonly TimeSpan _quietInterval = TimeSpan.FromMilliseconds(100);
 
     private static readonly string[] _services =
         [.. ServiceDefinition.All.Select(service => service.Name).Where(name => name != "console")];
 
     /// <summary>Waits until everything that was accepted is processed.</summary>
-    /// <param name="report">Called with what is left and what may hold it up, every few seconds.</param>
+    /// <param name="report">Receives the remaining count and possible causes of delay, every few seconds.</param>
     /// <param name="cancellation">Stops waiting.</param>
     public async Task DrainAsync(Action<string> report, CancellationToken cancellation)
     {
@@ -34,7 +36,7 @@ internal sealed class Backlog(SystemClient client)
             if (left > 0 && read % 8 == 0)
             {
                 report(string.Join(
-                    " · ", [$"{left:N0} messages are under way", .. _services.Zip(health, Explain).OfType<string>()]));
+                    " · ", [$"{left:N0} messages are in flight", .. _services.Zip(health, Explain).OfType<string>()]));
             }
 
             await Task.Delay(left == 0 ? _quietInterval : _interval, cancellation);
@@ -42,14 +44,14 @@ internal sealed class Backlog(SystemClient client)
     }
 
     /// <summary>
-    /// Messages in outboxes, queues and consumers, and put aside to be tried again; not those that failed for good.
+    /// Counts the messages in outboxes, queues, consumers and retry queues. Parked messages are excluded.
     /// </summary>
     public async Task<long> CountAsync(CancellationToken cancellation) => Count(await ReadHealthAsync(cancellation));
 
-    // A service that does not answer has an unknown backlog, which is not none.
+    // The backlog of an unavailable service is unknown, so it must not count as empty.
     private static long Count(JsonNode?[] health) => health.Sum(answer => answer is null ? 1 : WaitingIn(answer));
 
-    // Fraud holds an imported history back until its rebuild is done, so the count alone may not move for minutes.
+    // Fraud defers an imported history until its rebuild is done, so the count may not change for minutes.
     private static string? Explain(string service, JsonNode? health) => health is null
         ? $"{service} does not answer"
         : HealthNotes.Of(health).Rebuild is { } progress ? $"{service}: {progress}" : null;
@@ -62,7 +64,7 @@ internal sealed class Backlog(SystemClient client)
         {
             "outbox" => check["data"]?["rows"]?.GetValue<long>() ?? 0,
 
-            // The broker is away, and may come back with any number.
+            // The broker is unavailable and may hold any number of messages.
             "queues" when (string?)check["status"] == "Unhealthy" && check["data"] is JsonObject { Count: 0 } => 1,
             "queues" => (check["data"]?.AsObject() ?? []).Sum(queue => queue.Value?["messages"]?.GetValue<long>() ?? 0),
             _ => 0,

@@ -6,7 +6,7 @@ using Ecom.Simulator;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Asks every service for what the summary shows.</summary>
+/// <summary>Queries every service for the data in the demo's summary.</summary>
 internal sealed class DemoAnswers(SystemClient client)
 {
     private const int CustomersLookedAt = 60;
@@ -67,7 +67,7 @@ internal sealed class DemoAnswers(SystemClient client)
         string service, string path, CancellationToken cancellation) =>
         (await client.GetAsync(service, path, cancellation)).Rows();
 
-    // One with several personal recommendations tells more than one who came once.
+    // A customer with personal recommendations is a better example than a one-time visitor.
     private async Task<string> PickCustomerAsync(ImportedShop shop, CancellationToken cancellation)
     {
         foreach (var customer in shop.CustomerIds.Take(CustomersLookedAt))

@@ -64,7 +64,7 @@ internal static class DemoDisplay
         }
     }
 
-    // Without the ends of intervals: a baseline is shown to be compared, not to be judged.
+    // Omit confidence bounds, because baselines are shown only for comparison.
     private static IEnumerable<string> Measures(JsonNode? metrics) => (metrics?.AsObject() ?? [])
         .Where(metric => (metric.Key is "ap" or "auc" || metric.Key.Contains('@', StringComparison.Ordinal))
             && !metric.Key.Contains('.'))

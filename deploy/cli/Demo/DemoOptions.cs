@@ -2,7 +2,7 @@ using Ecom.Simulator;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>What the demo loads and where it writes its answers.</summary>
+/// <summary>The input and output options of the demo.</summary>
 internal sealed record DemoOptions
 {
     /// <summary>A shop's export; null for the simulated shop.</summary>
@@ -14,9 +14,9 @@ internal sealed record DemoOptions
     /// <summary>The simulated shop.</summary>
     public ShopOptions Shop { get; init; } = new();
 
-    /// <summary>File for the answers as JSON; null for none.</summary>
+    /// <summary>The file for the results as JSON; null for none.</summary>
     public string? Json { get; init; }
 
-    /// <summary>Servers as containers.</summary>
+    /// <summary>Whether the servers run as containers.</summary>
     public bool Docker { get; init; }
 }

@@ -8,13 +8,13 @@ using Ecom.Simulator;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>The main job: start everything, load a shop, train, and let every service answer.</summary>
+/// <summary>Runs the demo: starts the system, loads a shop, trains the models and queries every service.</summary>
 internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
 {
     private const int LabelMaturityDays = 40;
     private const int MinimumFrauds = 10;
 
-    // Each recommender must beat the champion and the baseline on held-out data; the best of them ends up serving.
+    // Each recommender must beat the champion and the baseline on held-out data, so the best one ends up serving.
     public static readonly IReadOnlyList<Recipe> Models =
     [
         new("popularity"), new("item-knn"), new("als"), new("blend"), new("segments"),
@@ -25,8 +25,8 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
     private readonly InstanceDirectory _instance = new(Repository.MainInstance);
 
     /// <summary>
-    /// Half a year of a small shop has few frauds, and half of its disputes take longer than a month: fewer frauds in
-    /// each part, and small trees. The trainer finds how long the parts must be.
+    /// The fraud training configuration. Six months of a small shop contain few frauds, and half of the disputes take
+    /// over a month, so it requires fewer frauds per split and uses small trees. The trainer chooses the split lengths.
     /// </summary>
     public static Recipe Fraud => new(
         "fraud-trees",
@@ -58,7 +58,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         });
 
         var shop = SavedShop.Load(ImportCommand.StateFolder)
-            ?? throw new SetupException("The loaded shop was not kept: run the demo again.");
+            ?? throw new SetupException("The loaded shop was not saved: run the demo again.");
         var answers = await new DemoAnswers(client).CollectAsync(
             history, onTop, shop, () => clock.GetElapsedTime(started).TotalSeconds, cancellation);
         return answers with { NoFraudModel = noFraudModel };

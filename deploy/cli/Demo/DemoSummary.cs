@@ -3,7 +3,7 @@ using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>What every service answered, as it answered.</summary>
+/// <summary>The unmodified responses of all services.</summary>
 internal sealed record DemoSummary
 {
     public required double Seconds { get; init; }
@@ -11,13 +11,13 @@ internal sealed record DemoSummary
     /// <summary>The loaded history: events and, for a file, lines.</summary>
     public required ImportReport History { get; init; }
 
-    /// <summary>What the simulator added over it.</summary>
+    /// <summary>The events that the simulator added to the history.</summary>
     public required ImportReport OnTop { get; init; }
 
-    /// <summary>Ingestion's own count of everything it ever took.</summary>
+    /// <summary>Ingestion's totals of all events it has accepted.</summary>
     public required JsonNode? Ingestion { get; init; }
 
-    /// <summary>The customer whose answers are shown.</summary>
+    /// <summary>The customer whose results are shown.</summary>
     public required string Customer { get; init; }
 
     public required JsonNode? Features { get; init; }
@@ -28,14 +28,14 @@ internal sealed record DemoSummary
     /// <summary>The newest version of each model that has no champion; its verdict says why.</summary>
     public required IReadOnlyList<JsonNode> Challengers { get; init; }
 
-    /// <summary>Why the shop's payments make no fraud model; null if they do.</summary>
+    /// <summary>The reason why no fraud model could be trained; null if one was.</summary>
     public string? NoFraudModel { get; init; }
 
     public required JsonNode? Recommendations { get; init; }
 
     public required JsonNode? Profile { get; init; }
 
-    /// <summary>What the customer will do; null in a shop too young to tell.</summary>
+    /// <summary>The predictions for the customer; null if the shop has too little history.</summary>
     public required JsonNode? Predictions { get; init; }
 
     public required JsonNode? Segments { get; init; }

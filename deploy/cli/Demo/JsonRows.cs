@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Reads lists from answers of the services.</summary>
+/// <summary>Reads lists from service responses.</summary>
 internal static class JsonRows
 {
-    /// <summary>The rows of a list, or of a page whose first array they are.</summary>
+    /// <summary>Returns the items of an array, or of the first array in a page object.</summary>
     public static IReadOnlyList<JsonNode> Rows(this JsonNode? answer) => answer switch
     {
         JsonArray list => [.. list.OfType<JsonNode>()],

@@ -9,12 +9,12 @@ using Polly;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Asks the services of the running system, with the key of its administrator.</summary>
+/// <summary>Calls the services of the running system with the administrator key.</summary>
 internal sealed class SystemClient : IDisposable
 {
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(20);
 
-    // A request over the key's rate limit was not carried out, so it is safe to send again after Retry-After.
+    // A rate-limited request was not executed, so it is safe to retry after Retry-After.
     private static readonly ResiliencePipeline<HttpResponseMessage> _withinLimit =
         new ResiliencePipelineBuilder<HttpResponseMessage>()
             .AddRetry(new HttpRetryStrategyOptions
@@ -38,7 +38,7 @@ internal sealed class SystemClient : IDisposable
             ?? throw new SetupException("No system has been started here. Run ./ecom up."));
     }
 
-    /// <summary>How long a service may take to answer.</summary>
+    /// <summary>The request timeout.</summary>
     public TimeSpan Timeout { get => _http.Timeout; init => _http.Timeout = value; }
 
     public void Dispose() => _http.Dispose();
@@ -46,8 +46,8 @@ internal sealed class SystemClient : IDisposable
     /// <param name="service">Name of the service, for example "feature-store".</param>
     /// <param name="path">Path and query.</param>
     /// <param name="cancellation">Stops waiting.</param>
-    /// <returns>Null when the service knows nothing of it (404).</returns>
-    /// <exception cref="SetupException">The service refuses or does not answer.</exception>
+    /// <returns>Null if the service returns 404.</returns>
+    /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public async Task<JsonNode?> GetAsync(string service, string path, CancellationToken cancellation)
     {
         using var answer = await SendAsync(
@@ -57,26 +57,24 @@ internal sealed class SystemClient : IDisposable
             : await ReadAsync<JsonNode>(answer, cancellation);
     }
 
-    /// <summary>Reads an answer that must be there.</summary>
-    /// <exception cref="SetupException">The service refuses or does not answer.</exception>
+    /// <summary>Gets a resource that must exist.</summary>
+    /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public async Task<T> GetAsync<T>(string service, string path, CancellationToken cancellation)
     {
         var address = Address(service, path);
         using var answer = await SendAsync(new HttpRequestMessage(HttpMethod.Get, address), cancellation);
-        return await ReadAsync<T>(answer, cancellation) ?? throw new SetupException($"{address} answers with nothing.");
+        return await ReadAsync<T>(answer, cancellation) ?? throw new SetupException($"{address} returned no body.");
     }
 
-    /// <exception cref="SetupException">The service refuses or does not answer.</exception>
+    /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public Task<JsonNode?> PostAsync(string service, string path, object? body, CancellationToken cancellation) =>
         ChangeAsync(HttpMethod.Post, service, path, body, cancellation);
 
-    /// <exception cref="SetupException">The service refuses or does not answer.</exception>
+    /// <exception cref="SetupException">The service rejects the request or does not respond.</exception>
     public Task<JsonNode?> PutAsync(string service, string path, object? body, CancellationToken cancellation) =>
         ChangeAsync(HttpMethod.Put, service, path, body, cancellation);
 
-    /// <summary>
-    /// What a service says of its readiness, also while it is not ready; null while it does not answer.
-    /// </summary>
+    /// <summary>Returns a service's readiness report, even if it is not ready; null if it does not respond.</summary>
     public async Task<JsonNode?> TryReadHealthAsync(string service, CancellationToken cancellation)
     {
         try
@@ -91,28 +89,28 @@ internal sealed class SystemClient : IDisposable
         }
     }
 
-    /// <summary>Whether a service says that it is ready.</summary>
+    /// <summary>Returns whether a service reports that it is ready.</summary>
     public async Task<bool> IsReadyAsync(string service, CancellationToken cancellation) =>
         await TryGetAsync(service, "/health/ready?brief=true", cancellation) is not null;
 
     /// <summary>A GET that may fail.</summary>
-    /// <returns>Null when there is no answer within 20 seconds, or one that is no success.</returns>
+    /// <returns>Null if the request fails or times out after 20 seconds.</returns>
     public Task<JsonNode?> TryGetAsync(string service, string path, CancellationToken cancellation) =>
         TrySendAsync(new HttpRequestMessage(HttpMethod.Get, Address(service, path)), cancellation);
 
     /// <summary>A POST that may fail.</summary>
-    /// <returns>Null when there is no answer within 20 seconds, or one that is no success.</returns>
+    /// <returns>Null if the request fails or times out after 20 seconds.</returns>
     public Task<JsonNode?> TryPostAsync(string service, string path, object body, CancellationToken cancellation) =>
         TrySendAsync(
             new HttpRequestMessage(HttpMethod.Post, Address(service, path)) { Content = JsonContent.Create(body) },
             cancellation);
 
-    /// <summary>Whether an exception says that a request got no answer.</summary>
+    /// <summary>Returns whether an exception means that a request received no response.</summary>
     public static bool IsNoAnswer(Exception error, CancellationToken cancellation) =>
         error is HttpRequestException or IOException or JsonException
         || (error is OperationCanceledException && !cancellation.IsCancellationRequested);
 
-    /// <summary>A client of its own with the administrator's key and without traces, for many requests.</summary>
+    /// <summary>Creates a separate client for bulk requests, with the administrator key and without tracing.</summary>
     public HttpClient Connect()
     {
         var http = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });
@@ -120,7 +118,7 @@ internal sealed class SystemClient : IDisposable
         return http;
     }
 
-    /// <summary>Where a service listens.</summary>
+    /// <summary>Returns the URL of a path on a service.</summary>
     public Uri Address(string service, string path = "") => new(
         ServiceEnvironment.AddressOf(_instance, ServiceDefinition.All.Single(known => known.Name == service)), path);
 
@@ -174,7 +172,7 @@ internal sealed class SystemClient : IDisposable
         {
             var text = await answer.Content.ReadAsStringAsync(cancellation);
             var start = text[..Math.Min(500, text.Length)];
-            throw new SetupException($"{answer.RequestMessage?.RequestUri} says {(int)answer.StatusCode}: {start}");
+            throw new SetupException($"{answer.RequestMessage?.RequestUri} returned {(int)answer.StatusCode}: {start}");
         }
 
         return await answer.Content.ReadFromJsonAsync<T>(cancellation);

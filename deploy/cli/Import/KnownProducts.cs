@@ -4,15 +4,19 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Import;
 
-/// <summary>Which products the running system knows: its catalogue says more of them than an order does.</summary>
+/// <summary>
+/// Finds the products that the running system already knows, so that order data does not overwrite them.
+/// </summary>
 internal static class KnownProducts
 {
     private const int QuestionsInFlight = 8;
 
-    /// <summary>Those of some products that the catalogue has; all of them if nobody answers.</summary>
+    /// <summary>
+    /// Returns the given products that are in the catalogue, or all of them if the system does not respond.
+    /// </summary>
     /// <param name="system">The running system.</param>
-    /// <param name="ids">Products to ask for.</param>
-    /// <param name="cancellation">Stops asking.</param>
+    /// <param name="ids">The products to look up.</param>
+    /// <param name="cancellation">Cancels the lookup.</param>
     public static async Task<IReadOnlySet<string>> FindAsync(
         SystemClient system, IEnumerable<string> ids, CancellationToken cancellation)
     {
@@ -25,7 +29,7 @@ internal static class KnownProducts
         }
         catch (SetupException)
         {
-            // Better a product without a name than one that has lost its stock.
+            // A product without a name is better than one whose stock is overwritten.
             return asked.ToHashSet();
         }
     }

@@ -4,7 +4,7 @@ using Ecom.Simulator;
 
 namespace Ecom.Cli.Import;
 
-/// <summary>The shop that was loaded last, kept so that the simulator can go on from it.</summary>
+/// <summary>Stores the last loaded shop, so that the simulator can continue from it.</summary>
 internal static class SavedShop
 {
     private const string FileName = "shop.json";

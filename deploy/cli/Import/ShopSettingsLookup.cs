@@ -11,11 +11,15 @@ internal static class ShopSettingsLookup
     private const string Ingestion = "ingestion";
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(10);
 
-    /// <summary>The settings of the shop that an import goes to.</summary>
-    /// <param name="target">Where it goes; null if no system was ever started here.</param>
-    /// <param name="isHere">Whether that is the system of this check-out, whose settings lie in files too.</param>
+    /// <summary>Returns the settings of the target shop.</summary>
+    /// <param name="target">The target; null if no system has been started here.</param>
+    /// <param name="isHere">
+    /// Whether the target is this checkout's system, whose settings can also be read from files.
+    /// </param>
     /// <param name="cancellation">Stops waiting.</param>
-    /// <exception cref="SetupException">Another system does not answer: its currency is not to be guessed.</exception>
+    /// <exception cref="SetupException">
+    /// A remote system does not respond, and its currency must not be guessed.
+    /// </exception>
     public static async Task<ShopSettings> FindAsync(
         IngestionTarget? target, bool isHere, CancellationToken cancellation)
     {
@@ -26,7 +30,7 @@ internal static class ShopSettingsLookup
                 $"{target?.Address} does not say what the shop's currency and time zone are (GET /v1/shop).");
     }
 
-    // What the system of this check-out goes by: the environment of its services, then `./ecom shop`.
+    // The local system uses the environment of its services first, then the settings from `./ecom shop`.
     private static ShopSettings Find()
     {
         var instance = new InstanceDirectory(Repository.MainInstance);

@@ -5,24 +5,26 @@ using Ecom.Simulator;
 
 namespace Ecom.Cli.Import;
 
-/// <summary>Sends what the simulator makes: a history, the last days on top of a shop, or a live stream.</summary>
+/// <summary>Sends simulated events: a history, recent days on top of an existing shop, or a live stream.</summary>
 internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time, string stateFolder)
 {
-    // What a simulated visit comes to, strangers included; sizes the stream.
+    // The average number of events per simulated visit, including anonymous ones. Used to size the stream.
     private const int EventsPerVisit = 14;
     private static readonly TimeSpan _tick = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan _chunk = TimeSpan.FromMinutes(10);
     private readonly ShopSender _sender = new(gateway);
 
-    /// <summary>A whole history until yesterday: on the same day the same options give only duplicates.</summary>
+    /// <summary>
+    /// Sends a history that ends yesterday. Repeating it on the same day with the same options sends only duplicates.
+    /// </summary>
     /// <param name="options">Size and seed of the shop.</param>
-    /// <param name="rate">Events a second at most; 0 = as fast as ingestion takes them.</param>
-    /// <param name="progress">Called with the stage, events sent and events in all.</param>
-    /// <param name="cancellation">Stops after the batches that are under way.</param>
+    /// <param name="rate">The maximum events per second; 0 for unlimited.</param>
+    /// <param name="progress">Receives the stage, the number of events sent and the total.</param>
+    /// <param name="cancellation">Stops after the batches in flight.</param>
     public async Task<ImportReport> LoadHistoryAsync(
         ShopOptions options, double rate, Action<string, int, int> progress, CancellationToken cancellation)
     {
-        progress("Inventing", 0, 0);
+        progress("Generating", 0, 0);
         var end = new DateTimeOffset(time.GetUtcNow().UtcDateTime.Date, TimeSpan.Zero);
         var shop = ShopSimulator.Generate(options, end);
         var report = await SendAsync("simulated history", shop, rate, progress, cancellation);
@@ -30,16 +32,16 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
         return report;
     }
 
-    /// <summary>Stock, visits, payments and criminals of the last days, on top of the shop loaded last.</summary>
+    /// <summary>Adds stock, visits, payments and fraud for the last days to the last loaded shop.</summary>
     public async Task<ImportReport> RunOnTopAsync(
         OnTopOptions options, double rate, Action<string, int, int> progress, CancellationToken cancellation)
     {
-        progress("Inventing", 0, 0);
+        progress("Generating", 0, 0);
         var live = ShopSimulator.OnTop(LoadedShop(), options, time.GetUtcNow());
         return await SendAsync("simulated on top", live, rate, progress, cancellation);
     }
 
-    /// <summary>Visits, payments and now and then a ring, as they happen, for a while.</summary>
+    /// <summary>Streams visits, payments and occasional fraud rings in real time for the given duration.</summary>
     public async Task<ImportReport> StreamAsync(
         int seed, double rate, TimeSpan duration, Action<string, int, int> progress, CancellationToken cancellation)
     {
@@ -104,7 +106,7 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
         }
     }
 
-    // What is due since the last tick goes in one batch; a slow server is not overrun, it only falls behind.
+    // Sends the events that are due at each tick. With a slow server, sending falls behind instead of overloading it.
     private async Task PaceAsync(IReadOnlyList<ShopEvent> events, Func<ShopEvent, ReadOnlyMemory<byte>> write,
         double rate, Action<Tally> finished, CancellationToken cancellation)
     {

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>The servers' programs, from the distribution's packages.</summary>
+/// <summary>Locates and installs the server programs from the distribution's packages.</summary>
 internal static class DebianPackages
 {
     public const string RedisProgram = "/usr/bin/redis-server";
@@ -16,7 +16,7 @@ internal static class DebianPackages
     /// <summary>A connection pooler, for tests.</summary>
     public const string PgBouncer = "pgbouncer";
 
-    /// <summary>Brings Node.js too.</summary>
+    /// <summary>Also installs Node.js.</summary>
     public const string Npm = "npm";
 
     private const string PostgresPackage = "postgresql";
@@ -24,14 +24,14 @@ internal static class DebianPackages
     private const string RabbitMqPackage = "rabbitmq-server";
 
     /// <summary>
-    /// Folder of the newest PostgreSQL's programs, or of a given major version's; null if there is none.
+    /// Returns the program folder of the given or the newest PostgreSQL major version; null if there is none.
     /// </summary>
     public static string? PostgresPrograms(int? version = null) =>
         PostgresVersions("postgres").LastOrDefault(found => version is null || found.Number == version).Folder;
 
     /// <summary>
-    /// Path of the oldest client program that can work with a server, since newer ones send settings that it does not
-    /// know; null if there is none.
+    /// Returns the path of the oldest client program compatible with a server, or null. Newer clients send settings
+    /// that the server does not know.
     /// </summary>
     public static string? PostgresClientFor(string program, int serverVersion) =>
         PostgresVersions(program).Where(found => found.Number >= serverVersion)
@@ -39,10 +39,10 @@ internal static class DebianPackages
 
     /// <summary>Installs packages where they are missing, if permitted.</summary>
     /// <param name="wanted">Names of servers, for example <see cref="PostgresServer.Name"/>, or programs.</param>
-    /// <param name="report">Called with what is installed.</param>
+    /// <param name="report">Receives progress messages.</param>
     /// <param name="cancellation">Ends apt-get.</param>
     /// <exception cref="SetupException">
-    /// Something is missing and cannot be installed; says which command helps.
+    /// A missing package cannot be installed. The message gives the command to run.
     /// </exception>
     public static async Task EnsureAsync(
         IEnumerable<string> wanted, Action<string> report, CancellationToken cancellation)

@@ -1,6 +1,6 @@
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>How to start a process that outlives the command.</summary>
+/// <summary>The options for starting a process that outlives the command.</summary>
 internal sealed record DetachedStart
 {
     public required string Name { get; init; }
@@ -13,12 +13,12 @@ internal sealed record DetachedStart
 
     public required IReadOnlyDictionary<string, string> Environment { get; init; }
 
-    /// <summary>True: the command's own environment is passed on, ours added.</summary>
+    /// <summary>Whether the process also inherits the command's environment.</summary>
     public bool InheritsEnvironment { get; init; }
 
     public string Fingerprint { get; init; } = "";
 
-    /// <summary>True: whenever it ends, it is started again, until it is stopped.</summary>
+    /// <summary>Whether the process is restarted whenever it exits, until it is stopped.</summary>
     public bool ComesBack { get; init; }
 
     /// <summary>A command that runs before each restart, with the exit status as its last argument.</summary>

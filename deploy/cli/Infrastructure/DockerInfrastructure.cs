@@ -2,8 +2,8 @@ using System.Diagnostics;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>The three servers as containers of a Docker engine; their data is in volumes.</summary>
-/// <remarks>A container is made again whenever it does not run, so that a port may move; its volume stays.</remarks>
+/// <summary>Runs the three servers as Docker containers, with their data in volumes.</summary>
+/// <remarks>A stopped container is recreated, so that its port can change. Its volume is kept.</remarks>
 internal sealed class DockerInfrastructure(InstanceDirectory instance)
 {
     private static readonly TimeSpan _patience = TimeSpan.FromMinutes(2);
@@ -18,13 +18,13 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
             ? (await ExternalCommand.TryRunAsync("docker", ["version"], cancellation)).ExitCode == 0
             : false;
 
-    /// <exception cref="SetupException">No engine answers, or a container does not start.</exception>
+    /// <exception cref="SetupException">Docker is unavailable, or a container does not start.</exception>
     public async Task<InfrastructureAddresses> StartAsync(
         GivenAddresses given, Action<string> report, CancellationToken cancellation)
     {
         if (!await AnswersAsync(cancellation))
         {
-            throw new SetupException("No Docker engine answers. Start one, or leave --docker out: "
+            throw new SetupException("Docker is not available. Start it, or omit --docker: "
                 + "then the servers come from the distribution's packages.");
         }
 
@@ -45,7 +45,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
     }
 
     /// <summary>
-    /// Removes the containers, and with <paramref name="purge"/> their data. Nothing to do without an engine.
+    /// Removes the containers, and with <paramref name="purge"/> their data. Does nothing if Docker is unavailable.
     /// </summary>
     public async Task StopAsync(bool purge, CancellationToken cancellation)
     {
@@ -57,7 +57,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
         var names = Containers().Select(container => NameOf(container.Server)).ToArray();
         foreach (var name in names)
         {
-            // Stopped first: a container that is removed at once has no time to write its data.
+            // Stop the container first, so that it has time to write its data.
             _ = await ExternalCommand.TryRunAsync("docker", ["stop", name], cancellation);
             _ = await ExternalCommand.TryRunAsync("docker", ["rm", "-f", name], cancellation);
         }
@@ -68,7 +68,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
         }
     }
 
-    /// <summary>Whether the container of a server runs.</summary>
+    /// <summary>Returns whether the container of a server is running.</summary>
     public async Task<bool> HasAsync(string server, CancellationToken cancellation) =>
         await AnswersAsync(cancellation) && await RunsAsync(NameOf(server), cancellation);
 
@@ -125,7 +125,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
             await Task.Delay(_poll, cancellation);
         }
 
-        report($"{container.Server} answers on port {instance.Ports.Known(container.Server)} (container {name})");
+        report($"{container.Server} is ready on port {instance.Ports.Known(container.Server)} (container {name})");
     }
 
     private static async Task<bool> RunsAsync(string name, CancellationToken cancellation)

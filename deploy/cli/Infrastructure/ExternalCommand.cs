@@ -3,10 +3,12 @@ using System.Diagnostics;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>What a finished program printed (both streams, in no certain order) and returned.</summary>
+/// <summary>
+/// The exit code and output of a program. Standard output and error are interleaved in no fixed order.
+/// </summary>
 internal sealed record CommandResult(int ExitCode, string Output);
 
-/// <summary>Runs another program to its end.</summary>
+/// <summary>Runs an external program to completion.</summary>
 internal static class ExternalCommand
 {
     private const int LinesShownOnFailure = 15;
@@ -15,9 +17,9 @@ internal static class ExternalCommand
         string program, IEnumerable<string> arguments, CancellationToken cancellation) =>
         TryRunAsync(new ProcessStartInfo(program, arguments), _ => { }, cancellation);
 
-    /// <param name="start">Program and arguments; the streams are taken over.</param>
+    /// <param name="start">The program and arguments. Its standard streams are redirected.</param>
     /// <param name="onLine">Called for each line as it is printed.</param>
-    /// <param name="cancellation">Ends the program and its children.</param>
+    /// <param name="cancellation">Kills the program and its children.</param>
     public static async Task<CommandResult> TryRunAsync(
         ProcessStartInfo start, Action<string> onLine, CancellationToken cancellation)
     {
@@ -57,7 +59,7 @@ internal static class ExternalCommand
         return new CommandResult(process.ExitCode, string.Join('\n', lines));
     }
 
-    /// <exception cref="SetupException">The program returned something other than 0.</exception>
+    /// <exception cref="SetupException">The program returned a non-zero exit code.</exception>
     public static async Task<string> RunAsync(
         string program, IEnumerable<string> arguments, CancellationToken cancellation)
     {

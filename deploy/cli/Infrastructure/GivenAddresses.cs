@@ -1,6 +1,6 @@
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>Servers that run already, somewhere else; used instead of private instances.</summary>
+/// <summary>The addresses of external servers, which are used instead of private ones.</summary>
 internal sealed record GivenAddresses
 {
     /// <summary>Npgsql connection string of a role that may create databases and roles.</summary>
@@ -12,7 +12,7 @@ internal sealed record GivenAddresses
     /// <summary><c>amqp://user:password@host:port/vhost</c>, with all permissions in that virtual host.</summary>
     public Uri? RabbitMq { get; init; }
 
-    /// <summary>Names of the servers for which nothing is given.</summary>
+    /// <summary>The names of the servers without an address.</summary>
     public IReadOnlyList<string> Absent =>
         new (string Name, object? Address)[]
         {
@@ -23,7 +23,7 @@ internal sealed record GivenAddresses
         .ToArray();
 
     /// <summary>From <c>ECOM_POSTGRES</c>, <c>ECOM_REDIS</c> and <c>ECOM_RABBITMQ</c>.</summary>
-    /// <exception cref="SetupException">A value has not the form that is asked for.</exception>
+    /// <exception cref="SetupException">A value has an invalid format.</exception>
     public static GivenAddresses FromEnvironment(Func<string, string?> read)
     {
         var postgres = Value("ECOM_POSTGRES");

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>The folder that holds everything of one instance: state, secrets, data, logs.</summary>
+/// <summary>The folder with the state, secrets, data and logs of one instance.</summary>
 internal sealed class InstanceDirectory
 {
     private const string SecretsFile = "secrets/secrets.json";
@@ -41,7 +41,7 @@ internal sealed class InstanceDirectory
 
     public PortBook Ports { get; }
 
-    /// <summary>Tells instances of one machine apart in names of nodes and folders.</summary>
+    /// <summary>A hash that distinguishes the instances of one machine in node and folder names.</summary>
     public string Hash =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Root)))[..8];
 
@@ -53,7 +53,9 @@ internal sealed class InstanceDirectory
     public string LogTail(string process, int lines = 15) =>
         File.Exists(LogOf(process)) ? ExternalCommand.Tail(File.ReadAllText(LogOf(process)), lines) : "(no log)";
 
-    /// <summary>Deletes everything but the locks. Nothing of the instance may run; make a new one afterwards.</summary>
+    /// <summary>
+    /// Deletes everything except the locks. The instance must be stopped, and this object must not be used afterwards.
+    /// </summary>
     public void Purge()
     {
         foreach (var name in _purged)
@@ -70,7 +72,9 @@ internal sealed class InstanceDirectory
 
     public void SaveState() => Save("state.json", Assigned);
 
-    /// <summary>A password or key by name; made on first use and kept in a file that only its owner reads.</summary>
+    /// <summary>
+    /// Returns a password or key by name. It is generated on first use and stored in an owner-only file.
+    /// </summary>
     public string Secret(string name)
     {
         lock (_secretsLock)
@@ -87,7 +91,7 @@ internal sealed class InstanceDirectory
         }
     }
 
-    /// <summary>Puts a secret that comes from elsewhere in the place of the instance's own.</summary>
+    /// <summary>Replaces a secret of the instance.</summary>
     public void SetSecret(string name, string secret)
     {
         lock (_secretsLock)
@@ -115,7 +119,7 @@ internal sealed class InstanceDirectory
         }
     }
 
-    /// <summary>Writes a file that only its owner reads, whole or not at all.</summary>
+    /// <summary>Writes an owner-only file atomically.</summary>
     public void Save<T>(string relative, T value) => WritePrivate(relative, JsonSerializer.Serialize(value, _json));
 
     public string WritePrivate(string relative, string text)
@@ -140,7 +144,7 @@ internal sealed class InstanceDirectory
     }
 
     /// <summary>
-    /// Keeps other commands from changing the instance. The kernel frees the lock of a killed process.
+    /// Locks the instance against other commands. The kernel releases the lock if the process is killed.
     /// </summary>
     public async Task<IDisposable> LockAsync(string name, Action<string> report, CancellationToken cancellation)
     {

@@ -1,11 +1,11 @@
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>What a package of Node.js needs to be built and tested.</summary>
+/// <summary>Installs the npm dependencies of a Node.js package.</summary>
 internal static class NodeModules
 {
-    /// <summary>Installs it, unless it is there as the lock file wants it.</summary>
-    /// <param name="package">Folder of the package, from the root.</param>
-    /// <param name="report">Hears that it is installed.</param>
+    /// <summary>Installs the dependencies unless they are up to date with the lock file.</summary>
+    /// <param name="package">The package folder, relative to the repository root.</param>
+    /// <param name="report">Receives progress messages.</param>
     /// <param name="cancellation">Ends npm.</param>
     public static async Task EnsureAsync(string package, Action<string> report, CancellationToken cancellation)
     {
@@ -14,7 +14,7 @@ internal static class NodeModules
         var wanted = new FileInfo(Path.Combine(folder, "package-lock.json"));
         if (!installed.Exists || installed.LastWriteTimeUtc < wanted.LastWriteTimeUtc)
         {
-            report($"installing what {package} needs");
+            report($"installing the dependencies of {package}");
             await ExternalCommand.RunAsync(
                 "npm", ["ci", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund"], cancellation);
         }

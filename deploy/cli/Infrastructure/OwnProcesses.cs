@@ -7,8 +7,8 @@ namespace Ecom.Cli.Infrastructure;
 
 /// <summary>Starts, finds and stops the processes of one instance.</summary>
 /// <remarks>
-/// Every process carries the instance and its name in its environment, and is found by them in <c>/proc</c>. No pid
-/// file can be stale, a pid that the system gave to somebody else never matches, and nothing is lost in a crash.
+/// Each process has its instance and name in its environment and is found through <c>/proc</c>. This avoids stale pid
+/// files, never matches a reused pid, and survives crashes.
 /// </remarks>
 internal sealed class OwnProcesses(string instance)
 {
@@ -19,8 +19,8 @@ internal sealed class OwnProcesses(string instance)
     private const string RecoveryVariable = "ECOM_RECOVERY";
     private const int EnvironmentReads = 200;
 
-    // A shell takes 1 MB. What ends again and again is started ever more seldom, down to once a minute.
-    // The commands are in variables, so that "pkill -f" of a server does not match its keeper.
+    // A supervisor shell uses 1 MB. Repeated failures back off to one restart per minute. The commands are passed in
+    // variables, so that "pkill -f" of a server does not match its supervisor.
     private const string Keeper = $"""
         pause=1
         while :; do
@@ -52,13 +52,13 @@ internal sealed class OwnProcesses(string instance)
             .OfType<OwnProcess>()
             .ToArray();
 
-    /// <summary>The process that was started under a name, not the children that it started.</summary>
+    /// <summary>Returns the main process with a name, ignoring its children.</summary>
     public OwnProcess? Find(string name) => MainOf(All().Where(process => process.Name == name));
 
-    /// <summary>Whether what has this name comes back when it ends.</summary>
+    /// <summary>Returns whether the process with this name is restarted when it exits.</summary>
     public bool ComesBack(string name) => All().Any(process => process.Name == name && process.IsKeeper);
 
-    /// <summary>What a process was started with; empty if it has ended.</summary>
+    /// <summary>Returns the environment of a process; empty if it has exited.</summary>
     public static IReadOnlyDictionary<string, string> EnvironmentOf(OwnProcess process)
     {
         try
@@ -89,7 +89,8 @@ internal sealed class OwnProcesses(string instance)
     }
 
     /// <returns>
-    /// The id of the process, or of its keeper; the shell and <c>setsid</c> in front replace themselves by it.
+    /// The id of the process or of its supervisor. The wrapping shell and <c>setsid</c> use exec, so the id does not
+    /// change.
     /// </returns>
     public int Start(DetachedStart wanted)
     {
@@ -126,7 +127,7 @@ internal sealed class OwnProcesses(string instance)
         return process.Id;
     }
 
-    /// <summary>Asks the processes of a name to end, and ends what is left after the patience.</summary>
+    /// <summary>Signals the processes with a name to exit, and kills those that remain after the timeout.</summary>
     public async Task StopAsync(string name, int signal, TimeSpan patience, CancellationToken cancellation)
     {
         var signalled = new HashSet<int>();
@@ -138,7 +139,7 @@ internal sealed class OwnProcesses(string instance)
                 return;
             }
 
-            // The keeper first: it would start the process again.
+            // Kill the supervisor first, or it would restart the process.
             foreach (var process in left.Where(process => process.IsKeeper || waited >= patience))
             {
                 Signal(process, Kill);
@@ -153,8 +154,10 @@ internal sealed class OwnProcesses(string instance)
         }
     }
 
-    /// <summary>Ends all processes of the instance as a crash would: for data that nobody wants any more.</summary>
-    /// <param name="except">Name of those that are left alone.</param>
+    /// <summary>
+    /// Kills all processes of the instance without a clean shutdown. Use it only if the data will be discarded.
+    /// </summary>
+    /// <param name="except">The name of the processes to keep.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public async Task KillAllAsync(string except, CancellationToken cancellation)
     {
@@ -182,7 +185,7 @@ internal sealed class OwnProcesses(string instance)
 
     private void Signal(OwnProcess process, int signal)
     {
-        // The id could have changed hands since it was listed.
+        // The pid may have been reused since it was listed.
         if (Read(process.Id)?.StartTicks == process.StartTicks)
         {
             _ = SendSignal(process.Id, signal);
@@ -215,9 +218,9 @@ internal sealed class OwnProcesses(string instance)
         }
     }
 
-    // While a process replaces itself by another program, its environment is empty for a moment: a server that was just
-    // started would seem to have ended. The moment is long where that process must wait for a core: after some reads
-    // this one sleeps a millisecond before each. Reads are counted, not time, for the machine may stand still.
+    // During exec, the environment of a process is briefly empty, so a server that was just started would appear to
+    // have exited. This lasts longer on a busy machine, so later retries sleep for a millisecond. The limit is a number
+    // of reads rather than a time, because the machine may stall.
     private static string[] ReadEnvironment(int id)
     {
         var bytes = File.ReadAllBytes($"/proc/{id}/environ");
@@ -232,7 +235,8 @@ internal sealed class OwnProcesses(string instance)
     }
 
     /// <summary>
-    /// Parent and start time from <c>/proc/pid/stat</c>; the name in it may hold spaces and parentheses.
+    /// Parses the parent id and start time from <c>/proc/pid/stat</c>, whose name field may contain spaces and
+    /// parentheses.
     /// </summary>
     internal static (int ParentId, long StartTicks) ParseStat(string stat)
     {
@@ -241,7 +245,7 @@ internal sealed class OwnProcesses(string instance)
             long.Parse(fields[19], CultureInfo.InvariantCulture));
     }
 
-    /// <summary>Threads of the kernel have none, nor has a process that ended and was not waited for.</summary>
+    /// <summary>Returns false for kernel threads and zombie processes, which have no environment.</summary>
     internal static bool HasEnvironment(string stat) =>
         FieldsOf(stat) is [not ("Z" or "X"), _, _, _, _, _, var flags, ..]
         && (uint.Parse(flags, CultureInfo.InvariantCulture) & KernelThread) == 0;
@@ -260,11 +264,11 @@ internal sealed class OwnProcesses(string instance)
 /// <summary>A running process of one instance.</summary>
 /// <param name="Id">Process id.</param>
 /// <param name="ParentId">Its parent's process id.</param>
-/// <param name="Name">What it was started as: a service or a server.</param>
+/// <param name="Name">The name of the service or server.</param>
 /// <param name="StartTicks">
-/// Kernel's start time; with the id it names a process for as long as the machine is up.
+/// The kernel's start time. Together with the id, it identifies a process until the next reboot.
 /// </param>
-/// <param name="Fingerprint">What it was started from; empty where nobody asks.</param>
-/// <param name="IsKeeper">Whether it only starts another process of the same name again.</param>
+/// <param name="Fingerprint">Identifies the program and settings it was started with; empty if unused.</param>
+/// <param name="IsKeeper">Whether it is the supervisor that restarts another process of the same name.</param>
 internal sealed record OwnProcess(
     int Id, int ParentId, string Name, long StartTicks, string Fingerprint, bool IsKeeper);

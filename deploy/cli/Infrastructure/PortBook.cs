@@ -5,24 +5,25 @@ using System.Text;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>Chooses a port for each name and keeps it for as long as it stays free.</summary>
-/// <param name="assigned">Ports given before, by name; added to and changed here.</param>
-/// <param name="seed">Where the search begins, so that two check-outs do not race for the same ports.</param>
-/// <param name="isFree">Whether nobody listens on a port.</param>
+/// <summary>Assigns a port to each name and keeps the assignment while the port is free.</summary>
+/// <param name="assigned">The earlier assignments by name, which this class updates.</param>
+/// <param name="seed">
+/// Determines where the search starts, so that two checkouts do not compete for the same ports.
+/// </param>
+/// <param name="isFree">Returns whether a port is unused.</param>
 internal sealed class PortBook(IDictionary<string, int> assigned, string seed, Func<int, bool> isFree)
 {
-    // Below the range from which the kernel takes ports for outgoing connections.
+    // Below the kernel's ephemeral port range.
     private const int First = 20_000;
     private const int Last = 32_000;
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How long a name's port may stay taken before the name gets another one.</summary>
+    /// <summary>How long to wait for an assigned port to become free before assigning another one.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// The port of a name. One that its own process uses is never moved: ask before the process starts. One that its
-    /// dead process still holds, which may be for a moment after it can no longer be found, is waited for, since others
-    /// go on looking for the name there.
+    /// Returns the port of a name. Call it before the process starts, not while it is running. It waits for a port that
+    /// an exited process still holds, because other processes expect the name on that port.
     /// </summary>
     public async Task<int> ForAsync(string name, CancellationToken cancellation)
     {
@@ -58,7 +59,7 @@ internal sealed class PortBook(IDictionary<string, int> assigned, string seed, F
         throw new SetupException($"No free port between {First} and {Last} on 127.0.0.1.");
     }
 
-    /// <exception cref="SetupException">The name has never been given a port.</exception>
+    /// <exception cref="SetupException">No port has been assigned to the name.</exception>
     public int Known(string name) =>
         assigned.TryGetValue(name, out var port) ? port : throw new SetupException($"No port of {name} is known.");
 

@@ -3,8 +3,8 @@ using Npgsql;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>A PostgreSQL server of the instance's own.</summary>
-/// <param name="instance">Where it lives.</param>
+/// <summary>The private PostgreSQL server of an instance.</summary>
+/// <param name="instance">The owning instance.</param>
 /// <param name="durable">False for tests: commits do not wait for the disk.</param>
 internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
 {
@@ -66,7 +66,7 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         });
     }
 
-    // initdb works in a folder that gets its name when all is done: one that was cut off is simply made again.
+    // Run initdb in a temporary folder and rename it when done, so that an interrupted run is simply repeated.
     private async Task<string> InitialiseAsync(string data, CancellationToken cancellation)
     {
         var versionPath = Path.Combine(data, "PG_VERSION");
@@ -133,7 +133,7 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         File.Delete(path);
     }
 
-    /// <summary>Whether a client gets in.</summary>
+    /// <summary>Returns whether the server accepts connections.</summary>
     public async Task<bool> AnswersAsync(CancellationToken cancellation)
     {
         try
@@ -145,7 +145,7 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         catch (PostgresException refused) when (refused.SqlState == PostgresErrorCodes.InvalidPassword)
         {
             throw new SetupException(
-                $"PostgreSQL does not accept the password in {instance.Secrets}: the data is of another time. "
+                $"PostgreSQL does not accept the password in {instance.Secrets}: the data is from another setup. "
                 + "Start again after `./ecom down --purge`.",
                 refused);
         }
@@ -155,7 +155,7 @@ internal sealed class PostgresServer(InstanceDirectory instance, bool durable)
         }
     }
 
-    // A twelfth of the machine: the indexes that events are added to outgrow 256 MB within a million events.
+    // A twelfth of the machine's memory, because the event indexes outgrow 256 MB within a million events.
     private long BufferMegabytes =>
         Math.Clamp(durable ? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 12 / 1_048_576 : 0, 256, 2_048);
 

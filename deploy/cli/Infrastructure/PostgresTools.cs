@@ -4,13 +4,13 @@ using Npgsql;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>PostgreSQL's own programs that write a database to disk and read it back.</summary>
+/// <summary>Runs <c>pg_dump</c> and <c>pg_restore</c>.</summary>
 /// <param name="administrator">
 /// Npgsql connection string of a role that may create databases and belongs to the owners of the schemas.
 /// </param>
 internal sealed class PostgresTools(string administrator)
 {
-    // Half of the cores: the shop goes on meanwhile.
+    // Use half of the cores, because the shop keeps running.
     private static readonly string _jobs =
         Math.Clamp(Environment.ProcessorCount / 2, 1, 4).ToString(CultureInfo.InvariantCulture);
 
@@ -20,8 +20,8 @@ internal sealed class PostgresTools(string administrator)
         "/etc/ssl/certs/ca-certificates.crt",
     ];
 
-    /// <summary>Writes schemas, as a snapshot shows them, into a new folder.</summary>
-    /// <exception cref="SetupException">Carries the program's last lines.</exception>
+    /// <summary>Dumps schemas from a snapshot into a new folder.</summary>
+    /// <exception cref="SetupException">The program failed. The message has its last output lines.</exception>
     public Task DumpAsync(
         string database, IEnumerable<string> schemas, string snapshot, string folder, CancellationToken cancellation) =>
         RunAsync(
@@ -33,13 +33,15 @@ internal sealed class PostgresTools(string administrator)
             ],
             cancellation);
 
-    /// <summary>Reads into a database what <see cref="DumpAsync"/> wrote; its schemas must not be there.</summary>
-    /// <exception cref="SetupException">Carries the program's last lines.</exception>
+    /// <summary>
+    /// Restores the output of <see cref="DumpAsync"/> into a database that does not have its schemas yet.
+    /// </summary>
+    /// <exception cref="SetupException">The program failed. The message has its last output lines.</exception>
     public Task RestoreAsync(string database, string folder, CancellationToken cancellation) =>
         RunAsync("pg_restore", database, [$"--jobs={_jobs}", "--exit-on-error", folder], cancellation);
 
     /// <summary>Path of a program that can work with a server of a major version.</summary>
-    /// <exception cref="SetupException">There is none; says what to install.</exception>
+    /// <exception cref="SetupException">No such program exists. The message names the package to install.</exception>
     internal static string Find(string program, int version) =>
         DebianPackages.PostgresClientFor(program, version) ?? throw new SetupException(
             $"PostgreSQL {version} needs {program} {version} or later. Install the package postgresql-client-{version};"
@@ -76,14 +78,14 @@ internal sealed class PostgresTools(string administrator)
         return connection.PostgreSqlVersion.Major;
     }
 
-    // Without a certificate of the user's, Npgsql trusts the system's; PostgreSQL's programs must be given those.
+    // Without a configured root certificate, Npgsql trusts the system store. PostgreSQL's programs need its path.
     private static string? RootCertificate(NpgsqlConnectionStringBuilder settings) =>
         settings.RootCertificate ?? Environment.GetEnvironmentVariable("PGSSLROOTCERT")
         ?? (settings.SslMode is SslMode.VerifyCA or SslMode.VerifyFull
             ? Array.Find(_rootCertificates, File.Exists)
             : null);
 
-    /// <summary>The connection as PostgreSQL's programs read it from their environment.</summary>
+    /// <summary>Converts connection settings to the environment variables of PostgreSQL's programs.</summary>
     internal static IEnumerable<KeyValuePair<string, string?>> Variables(NpgsqlConnectionStringBuilder settings) =>
         new Dictionary<string, string?>
         {

@@ -5,12 +5,12 @@ using System.Text;
 namespace Ecom.Cli.Infrastructure;
 
 /// <summary>
-/// Lets a process go before the others until this is disposed. It must have a session of its own, since Debian divides
-/// the processor among sessions first. Only root may do this; for other users it does nothing.
+/// Raises the CPU priority of a process until disposed. The process needs its own session, because Debian schedules CPU
+/// time by session first. Has no effect unless run as root.
 /// </summary>
 internal sealed class Precedence : IDisposable
 {
-    // What ProcessPriorityClass.High stands for: about twelve times the usual share.
+    // The equivalent of ProcessPriorityClass.High: about twelve times the usual CPU share.
     private const int Niceness = -11;
 
     private readonly int _process;
@@ -36,7 +36,7 @@ internal sealed class Precedence : IDisposable
         catch (Exception refusal) when (refusal is Win32Exception or IOException or UnauthorizedAccessException
             or ArgumentException or InvalidOperationException)
         {
-            // Not permitted, no such division, or the process has ended: it only takes longer.
+            // Not permitted, no autogroup support, or the process has exited. The only effect is a slower start.
         }
     }
 }

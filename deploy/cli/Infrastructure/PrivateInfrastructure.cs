@@ -1,6 +1,6 @@
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>Where the three servers are, for whoever may administer them.</summary>
+/// <summary>The addresses of the three servers, with administrator credentials.</summary>
 internal sealed record InfrastructureAddresses
 {
     /// <summary>Npgsql connection string of a role that may create databases and roles.</summary>
@@ -18,7 +18,9 @@ internal sealed record InfrastructureAddresses
 
 /// <summary>PostgreSQL, Redis and RabbitMQ from the distribution's packages, private to one folder.</summary>
 /// <param name="instance">Holds data, logs, secrets and ports.</param>
-/// <param name="forTests">True: faster instead of durable, many Redis databases, broker with management.</param>
+/// <param name="forTests">
+/// Whether to favour speed over durability, with many Redis databases and the broker's management plug-in.
+/// </param>
 internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool forTests)
 {
     public static readonly IReadOnlyList<string> Processes =
@@ -30,11 +32,15 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
     private readonly RedisServer _redis = new(instance, durable: !forTests);
     private readonly RabbitMqServer _rabbitMq = new(instance, management: forTests);
 
-    /// <summary>Starts what is not running and waits until all answer. Installs packages where permitted.</summary>
-    /// <param name="given">Servers that are somewhere else; none is started in their place.</param>
+    /// <summary>
+    /// Starts the servers that are not running and waits until all respond. Installs packages if permitted.
+    /// </summary>
+    /// <param name="given">External servers, for which no private server is started.</param>
     /// <param name="report">Called with each step.</param>
-    /// <param name="cancellation">Leaves what has been started.</param>
-    /// <exception cref="SetupException">A package is missing or a server does not start; says what to do.</exception>
+    /// <param name="cancellation">Stops waiting. Servers that have started keep running.</param>
+    /// <exception cref="SetupException">
+    /// A package is missing or a server does not start. The message suggests a remedy.
+    /// </exception>
     public async Task<InfrastructureAddresses> StartAsync(
         GivenAddresses given, Action<string> report, CancellationToken cancellation)
     {
@@ -42,7 +48,7 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
         await DebianPackages.EnsureAsync(wanted, report, cancellation);
         using var alone = await instance.LockAsync(LockName, report, cancellation);
 
-        // A server that waits for its next restart, or that nothing would restart, is started anew.
+        // Restart a server that is waiting for its next restart or has no supervisor.
         await Task.WhenAll(wanted
             .Where(server => instance.Processes.Find(server) is null || !instance.Processes.ComesBack(server))
             .Select(server => StopAsync(server, cancellation)));
@@ -58,7 +64,7 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
 
         async Task StartAsync(string server)
         {
-            // Tests keep their data in memory, and lose nothing with it.
+            // Test data is kept in memory, so losing it needs no warning.
             if (!forTests && ServerAccount.WarningOf(instance, server) is { } warning)
             {
                 report(warning);
@@ -70,7 +76,7 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
                 RedisServer.Name => _redis.StartAsync(cancellation),
                 _ => _rabbitMq.StartAsync(cancellation),
             });
-            report($"{server} answers on port {instance.Ports.Known(server)}");
+            report($"{server} is ready on port {instance.Ports.Known(server)}");
         }
     }
 
@@ -97,7 +103,7 @@ internal sealed class PrivateInfrastructure(InstanceDirectory instance, bool for
         _ => _rabbitMq.StopAsync(cancellation),
     };
 
-    // A port can only move while its server is down; one that runs keeps what it has.
+    // A port can change only while its server is down.
     private async Task TakePortsAsync(IEnumerable<string> wanted, CancellationToken cancellation)
     {
         foreach (var server in wanted.Where(server => !instance.Processes.ComesBack(server)))

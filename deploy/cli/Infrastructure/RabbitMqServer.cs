@@ -7,10 +7,10 @@ using RabbitMQ.Client.Exceptions;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>A RabbitMQ broker of the instance's own, with an Erlang port mapper of its own.</summary>
-/// <param name="instance">Where it lives.</param>
+/// <summary>The private RabbitMQ broker of an instance, with its own Erlang port mapper.</summary>
+/// <param name="instance">The owning instance.</param>
 /// <param name="management">
-/// True: the management plug-in listens on a loopback port, and the user may administer.
+/// Whether the management plug-in listens on a loopback port and the user is an administrator.
 /// </param>
 internal sealed class RabbitMqServer(InstanceDirectory instance, bool management)
 {
@@ -23,9 +23,9 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     private const string ManagementPort = "rabbitmq-management";
     private const string DistributionPort = "rabbitmq-distribution";
 
-    // The broker loads its thousand modules one by one, each time copying the table of all functions. Loading them
-    // beforehand, an application at once, saves a third of its start. The small programs that it starts itself, one
-    // every minute, must not inherit this.
+    // The broker loads about a thousand modules one by one and copies the function table each time. Preloading them per
+    // application saves a third of its start-up time. The helper programs that it starts every minute must not inherit
+    // this.
     private const string LoadModules = """
         -eval 'os:unsetenv("ERL_AFLAGS"),
             [catch code:ensure_modules_loaded([list_to_atom(filename:rootname(File))
@@ -44,7 +44,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         ? new($"http://{User}:{instance.Secret(Name)}@127.0.0.1:{instance.Ports.Known(ManagementPort)}")
         : null;
 
-    /// <summary>Chooses the ports of a broker that does not run. A port mapper left alone is ended.</summary>
+    /// <summary>Assigns the ports of a stopped broker, and stops any leftover port mapper.</summary>
     public async Task TakePortsAsync(CancellationToken cancellation)
     {
         await instance.Processes.StopAsync(PortMapper, OwnProcesses.Terminate, TimeSpan.FromSeconds(5), cancellation);
@@ -71,7 +71,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     }
 
     /// <summary>Runs <c>rabbitmqctl</c> against the running broker.</summary>
-    /// <exception cref="SetupException">It returned something other than 0.</exception>
+    /// <exception cref="SetupException">It returned a non-zero exit code.</exception>
     public async Task ControlAsync(IEnumerable<string> arguments, CancellationToken cancellation)
     {
         var folder = await _account.FolderAsync(instance, Name, cancellation);
@@ -123,7 +123,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         ["ERL_EPMD_PORT"] = $"{instance.Ports.Known(PortMapper)}",
         ["RABBITMQ_NODENAME"] = $"ecom-{instance.Hash}@localhost",
         ["RABBITMQ_DIST_PORT"] = $"{instance.Ports.Known(DistributionPort)}",
-        // A file that is not there: the system-wide settings stay out.
+        // Point to missing files, so that the system-wide settings are ignored.
         ["RABBITMQ_CONF_ENV_FILE"] = Path.Combine(folder, "no-environment"),
         ["RABBITMQ_ADVANCED_CONFIG_FILE"] = Path.Combine(folder, "no-advanced.config"),
         ["RABBITMQ_CONFIG_FILE"] = Path.Combine(folder, "rabbitmq.conf"),
@@ -131,11 +131,11 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         ["RABBITMQ_MNESIA_BASE"] = Path.Combine(folder, "mnesia"),
         ["RABBITMQ_LOG_BASE"] = Path.Combine(folder, "log"),
         ["RABBITMQ_PID_FILE"] = Path.Combine(folder, "pid"),
-        // Together: the start script is replaced by the Erlang machine, which then gets our signals itself.
+        // With these two settings, the start script execs the Erlang VM, which then receives signals directly.
         ["RABBITMQ_ALLOW_INPUT"] = "1",
         ["RABBITMQ_SERVER_START_ARGS"] = "-noinput",
-        // Schedulers neither spin nor wait for a core of their own: the machine has other work. With one on every
-        // core, a message costs more, since they keep waking each other.
+        // Schedulers do not spin or bind to cores, because the machine is shared. With one scheduler per core, messages
+        // cost more, since the schedulers keep waking each other.
         ["RABBITMQ_SCHEDULER_BIND_TYPE"] = "u",
         ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = $"+S {Math.Max(1, Environment.ProcessorCount / 2)} "
             + "+sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1}",
@@ -162,7 +162,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
             + (management ? ManagementSettings() : ""));
     }
 
-    // Without statistics: nobody looks at them.
+    // Statistics are unused, so they are disabled.
     private string ManagementSettings() => $"""
         management.tcp.ip = 127.0.0.1
         management.tcp.port = {instance.Ports.Known(ManagementPort)}
@@ -171,7 +171,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
 
         """;
 
-    // Loaded at each start: no default user is made, and a first start that was cut off does not matter.
+    // Loaded at every start, so no default user is created and an interrupted first start is harmless.
     private string Definitions() => JsonSerializer.Serialize(new
     {
         users = new[]
@@ -194,7 +194,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         return Convert.ToBase64String([.. salt, .. SHA256.HashData([.. salt, .. Encoding.UTF8.GetBytes(password)])]);
     }
 
-    /// <summary>Whether a client gets in.</summary>
+    /// <summary>Returns whether the broker accepts connections.</summary>
     public async Task<bool> AnswersAsync(CancellationToken cancellation)
     {
         try

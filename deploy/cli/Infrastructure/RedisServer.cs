@@ -4,15 +4,15 @@ using StackExchange.Redis;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>A Redis server of the instance's own.</summary>
-/// <param name="instance">Where it lives.</param>
+/// <summary>The private Redis server of an instance.</summary>
+/// <param name="instance">The owning instance.</param>
 /// <param name="durable">False for tests: nothing is written to disk, and there are 512 databases.</param>
 /// <param name="moreSettings">Further lines of its configuration.</param>
 internal sealed class RedisServer(InstanceDirectory instance, bool durable, string moreSettings = "")
 {
     public const string Name = "redis";
 
-    // Redis exits with 1 if its file ends in an unfinished write. The services restore what is cut off.
+    // Redis exits with 1 if its append-only file ends in a partial write. The services restore the truncated data.
     private const string RepairFile = """
         [ "$2" = 1 ] && cd "$1/appendonlydir" 2>/dev/null || exit
         tail -n 1 appendonly.aof.manifest >last.manifest
@@ -36,7 +36,8 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 
         await ServerStart.WaitAsync(instance, Name, ListensAsync, cancellation);
 
-        // It loads its files now. Next to busy services, which all wait for it, it would get a third of a core.
+        // Redis is loading its files. Without a boost it would get a third of a core, competing with the services that
+        // wait for it.
         using var first = isNew && instance.Processes.Find(Name) is { } loading ? new Precedence(loading.Id) : null;
         await ServerStart.WaitAsync(
             instance, Name, async token => await ListensAsync(token) && await AnswersAsync(), cancellation);
@@ -63,7 +64,7 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
         });
     }
 
-    /// <summary>Whether a client gets in.</summary>
+    /// <summary>Returns whether the server accepts connections.</summary>
     public async Task<bool> AnswersAsync()
     {
         try

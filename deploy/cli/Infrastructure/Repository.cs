@@ -8,15 +8,15 @@ internal static class Repository
     private const string Mark = "Ecom.sln";
     private static readonly string? _checkout = Find(AppContext.BaseDirectory);
 
-    /// <summary>The folder with the solution, from the program's own folder upwards.</summary>
+    /// <summary>The nearest folder above the program that contains the solution.</summary>
     public static string Root => InstalledPackage.Programs is not null
         ? InstalledPackage.Folder
         : _checkout ?? throw new InvalidOperationException($"No {Mark} found above {AppContext.BaseDirectory}.");
 
-    /// <summary>Everything that runs belongs to this instance.</summary>
+    /// <summary>The folder of the main instance.</summary>
     public static string MainInstance => Path.Combine(Root, ".local");
 
-    /// <summary>Servers of the tests; a running system is not disturbed.</summary>
+    /// <summary>The folder of the test servers, separate from the running system.</summary>
     public static string TestInstance => Path.Combine(Root, ".local", "test");
 
     /// <summary>Servers that single tests stop, start and kill.</summary>

@@ -1,17 +1,19 @@
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>The unprivileged user that a server runs as when the command itself is root's.</summary>
-/// <param name="name">User that the server's package makes.</param>
+/// <summary>The unprivileged user that a server runs as when the command runs as root.</summary>
+/// <param name="name">The user that the server's package creates.</param>
 internal sealed class ServerAccount(string name)
 {
-    /// <summary>Names a folder for the data of servers that have none yet.</summary>
+    /// <summary>The environment variable that selects the data folder of new servers.</summary>
     public const string DataVariable = "ECOM_SERVER_DATA";
 
     private const string Reachable = "/var/tmp";
 
     private bool Applies => Environment.IsPrivilegedProcess && name.Length > 0;
 
-    /// <summary>The command as this user; <c>setpriv</c> replaces itself, so that the process id stays.</summary>
+    /// <summary>
+    /// Wraps a command to run as this user. <c>setpriv</c> uses exec, so the process id does not change.
+    /// </summary>
     public IReadOnlyList<string> Command(params string[] command) =>
         Applies
             ? ["setpriv", $"--reuid={name}", $"--regid={name}", "--init-groups", .. command]
@@ -31,11 +33,10 @@ internal sealed class ServerAccount(string name)
         }
     }
 
-    /// <summary>The server's folder in the instance, made if missing.</summary>
+    /// <summary>Returns the server's folder in the instance, and creates it if it is missing.</summary>
     /// <remarks>
-    /// A new folder is a link to one below <see cref="DataVariable"/> if that is set. Where the user cannot walk to the
-    /// instance (a check-out below /root), it is a link to one below /var/tmp, which everybody can reach and which
-    /// survives a restart of the machine.
+    /// If <see cref="DataVariable"/> is set, a new folder is a link to a folder there. If the user cannot access the
+    /// instance, as with a checkout in /root, it links to /var/tmp, which is accessible to all and survives a reboot.
     /// </remarks>
     public async Task<string> FolderAsync(InstanceDirectory instance, string server, CancellationToken cancellation)
     {
@@ -60,7 +61,7 @@ internal sealed class ServerAccount(string name)
         return folder;
     }
 
-    /// <summary>What the user must know if the folder of an earlier start is gone; null if it is not.</summary>
+    /// <summary>Returns a warning if the data folder of an earlier start is missing; null otherwise.</summary>
     public static string? WarningOf(InstanceDirectory instance, string server) =>
         new DirectoryInfo(Path.Combine(instance.Root, server)).LinkTarget is { } target
             && Path.GetFullPath(target, instance.Root) is var folder && !Directory.Exists(folder)
@@ -72,14 +73,14 @@ internal sealed class ServerAccount(string name)
     {
         var folder = new DirectoryInfo(Path.Combine(instance.Root, server));
 
-        // Behind a link, only what was made for this instance is deleted.
+        // Delete a link's target only if it was created for this instance.
         var elsewhere = folder.LinkTarget is { } target
             && target.EndsWith(Below("/", instance, server), StringComparison.Ordinal)
                 ? target
                 : Below(Reachable, instance, server);
         if (folder.LinkTarget is not null)
         {
-            // As a file, a link is deleted even if it leads nowhere.
+            // File.Delete also removes a dangling link.
             File.Delete(folder.FullName);
         }
 
@@ -103,7 +104,7 @@ internal sealed class ServerAccount(string name)
         return (await ExternalCommand.TryRunAsync(test[0], test.Skip(1), cancellation)).ExitCode == 0;
     }
 
-    // Everybody may write to /var/tmp and /dev/shm: a folder that somebody else put there must not be used.
+    // /var/tmp and /dev/shm are world-writable, so a folder created by another user must not be used.
     private static async Task RequireOwnAsync(string path, CancellationToken cancellation)
     {
         var owner = await ExternalCommand.RunAsync("stat", ["-c", "%U", path], cancellation);

@@ -6,12 +6,12 @@ using StackExchange.Redis;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>Where a server of the user's listens; of several nodes the first.</summary>
+/// <summary>The address of an external server, or of its first node.</summary>
 /// <param name="Host">A name, an IP address, or the folder of PostgreSQL's socket.</param>
-/// <param name="Port">As given, else the usual one.</param>
+/// <param name="Port">The given port, or the server's default port.</param>
 internal sealed record ServerAddress(string Host, int Port)
 {
-    /// <summary>The addresses of those servers that are given, by name.</summary>
+    /// <summary>Returns the addresses of the external servers, by name.</summary>
     public static SortedDictionary<string, ServerAddress> Of(GivenAddresses given)
     {
         var all = new SortedDictionary<string, ServerAddress>(StringComparer.Ordinal);

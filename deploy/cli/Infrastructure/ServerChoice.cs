@@ -3,7 +3,9 @@ using StackExchange.Redis;
 
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>Which servers an instance runs on. On any others its shop would be empty, without a warning.</summary>
+/// <summary>
+/// Records which servers an instance uses, so that it does not silently start with an empty shop on others.
+/// </summary>
 /// <remarks>Only addresses are kept, without users and passwords.</remarks>
 internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses given, bool docker)
 {
@@ -25,19 +27,21 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
 
     private string Else => docker ? Container : Own;
 
-    /// <summary>Addresses of the servers that were given, by name; of several nodes the first one's.</summary>
+    /// <summary>Returns the addresses of the external servers by name, using the first node of a cluster.</summary>
     public static IReadOnlyDictionary<string, ServerAddress> Given(InstanceDirectory instance) =>
         instance.Load<SortedDictionary<string, ServerAddress>>(AddressFile) ?? [];
 
-    /// <summary>What a server runs as that keeps its log by itself; null if its log is the instance's.</summary>
+    /// <summary>Describes where a server runs if it keeps its own log; null if it logs to the instance.</summary>
     public static string? Elsewhere(InstanceDirectory instance, string server) =>
         Load(instance).TryGetValue(server, out var choice) && choice != Own ? choice : null;
 
-    /// <summary>Whether the instance ran on containers last.</summary>
+    /// <summary>Returns whether the instance last ran on containers.</summary>
     public static bool HadContainers(InstanceDirectory instance) => Load(instance).ContainsValue(Container);
 
-    /// <summary>Lets the instance run only on the servers that it ran on before.</summary>
-    /// <exception cref="SetupException">Others are asked for; says which, and how to go on.</exception>
+    /// <summary>Verifies that the requested servers are those that the instance used before.</summary>
+    /// <exception cref="SetupException">
+    /// Different servers are requested. The message lists them and explains how to continue.
+    /// </exception>
     public void Check()
     {
         var before = Load(instance);
@@ -49,12 +53,12 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
         {
             throw new SetupException(
                 $"The shop's data is on other servers than those asked for:\n{string.Join('\n', moved)}\n"
-                + "To go on with this shop, give the same variables and options as before. To leave its data there and "
-                + "go over to the others: ./ecom up --change-servers. Nothing was changed.");
+                + "To continue with this shop, give the same variables and options as before. To leave its data there and "
+                + "switch to the others: ./ecom up --change-servers. Nothing was changed.");
         }
     }
 
-    /// <summary>Remembers the servers, once the instance has its database on them.</summary>
+    /// <summary>Records the servers once the instance's database exists on them.</summary>
     public void Remember()
     {
         instance.Save(File, Wanted);

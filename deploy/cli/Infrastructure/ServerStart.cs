@@ -40,7 +40,7 @@ internal static class ServerStart
                 await instance.Processes.StopAsync(name, OwnProcesses.Kill, TimeSpan.Zero, cancellation);
                 throw new SetupException(
                     $"{name} ends as soon as it is started. Its last lines:\n{instance.LogTail(name)}\n"
-                    + $"The whole log: {instance.LogOf(name)}");
+                    + $"Full log: {instance.LogOf(name)}");
             }
         }
     }

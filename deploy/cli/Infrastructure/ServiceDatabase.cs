@@ -5,16 +5,16 @@ namespace Ecom.Cli.Infrastructure;
 /// <summary>A schema with the one role that may use it.</summary>
 internal sealed record SchemaOwner(string Schema, string Role, string Password);
 
-/// <summary>Creates databases, roles and schemas; all of it may be there already.</summary>
+/// <summary>Creates databases, roles and schemas idempotently.</summary>
 internal static class ServiceDatabase
 {
     /// <param name="administrator">Connection string of a role that may create databases and roles.</param>
     /// <param name="database">Created if missing.</param>
     /// <param name="owners">Created if missing; the password of an existing role is set to the one given.</param>
-    /// <param name="cancellation">Leaves what has been done so far; the next call goes on.</param>
+    /// <param name="cancellation">Stops the work. The next call continues it.</param>
     /// <returns>
-    /// Connection string of each role, in the order given: the administrator's but for role, password and database, so
-    /// that what it says of encryption holds for services too.
+    /// The connection string of each role, in the given order. It is the administrator's with role, password and
+    /// database replaced, so its encryption settings also apply to the services.
     /// </returns>
     public static async Task<IReadOnlyList<string>> EnsureAsync(
         string administrator, string database, IReadOnlyList<SchemaOwner> owners, CancellationToken cancellation)
@@ -54,7 +54,7 @@ internal static class ServiceDatabase
 
     /// <param name="administrator">Connection string of a role that may drop both.</param>
     /// <param name="database">The database.</param>
-    /// <param name="role">A role that owns nothing else; null leaves all roles.</param>
+    /// <param name="role">A role that owns nothing else; null to drop no role.</param>
     public static async Task DropAsync(string administrator, string database, string? role)
     {
         var settings = Administrator(administrator);
@@ -67,7 +67,7 @@ internal static class ServiceDatabase
         }
     }
 
-    // Without a name PostgreSQL takes that of the role, which seldom has a database.
+    // PostgreSQL defaults to the database named after the role, which rarely exists.
     private static NpgsqlConnectionStringBuilder Administrator(string given)
     {
         var settings = new NpgsqlConnectionStringBuilder(given) { Pooling = false };
@@ -85,14 +85,14 @@ internal static class ServiceDatabase
             : "create";
         await RunAsync(connection, $"{verb} role {role} login password '{owner.Password}'", cancellation);
 
-        // An administrator that is no superuser must belong to a role to give it a schema.
+        // An administrator that is not a superuser must be a member of a role to make it a schema owner.
         await RunAsync(connection, $"grant {role} to current_user", cancellation);
         await RunAsync(connection, $"create schema if not exists {schema} authorization {role}", cancellation);
         await RunAsync(connection, $"grant connect, temporary on database {Quoted(database)} to {role}", cancellation);
         await RunAsync(
             connection, $"alter role {role} in database {Quoted(database)} set search_path = {schema}", cancellation);
 
-        // Starting workers takes longer than the few rows of a request or a batch.
+        // Starting parallel workers takes longer than reading the few rows of a request or a batch.
         await RunAsync(
             connection,
             $"alter role {role} in database {Quoted(database)} set parallel_setup_cost = 20000",

@@ -1,13 +1,13 @@
 namespace Ecom.Cli.Infrastructure;
 
-/// <summary>Debian's rule on whether a package may start its server while it is installed.</summary>
+/// <summary>Manages Debian's policy on whether a package may start its server during installation.</summary>
 internal static class StartPolicy
 {
     private const string PolicyPath = "/usr/sbin/policy-rc.d";
     private const string SavedPolicyPath = PolicyPath + ".before-ecom";
     private const string PolicyText = "#!/bin/sh\n# written by ecom while it installs packages\nexit 101\n";
 
-    // Packages of servers start a system-wide server when they are configured; this is Debian's way to say no.
+    // Server packages start a system-wide server when they are configured. policy-rc.d prevents that.
     public static void ForbidStarts()
     {
         if (File.Exists(PolicyPath))
@@ -22,7 +22,7 @@ internal static class StartPolicy
             | UnixFileMode.GroupRead | UnixFileMode.GroupExecute | UnixFileMode.OtherRead | UnixFileMode.OtherExecute);
     }
 
-    // Also run at the start: a command that was killed while it installed has left its policy behind.
+    // Also called before installing, because a killed command may have left its policy behind.
     public static void Restore()
     {
         if (!Environment.IsPrivilegedProcess)

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Ecom.Cli.Pack;
 
-/// <summary>Calls the command what it is called where it was installed: <c>ecom</c>, not <c>./ecom</c>.</summary>
+/// <summary>Replaces <c>./ecom</c> with <c>ecom</c> in the output of the installed command.</summary>
 internal sealed class InstalledOutput(TextWriter output) : TextWriter
 {
     public override Encoding Encoding => output.Encoding;

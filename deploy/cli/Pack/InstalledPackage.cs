@@ -13,11 +13,13 @@ internal static class InstalledPackage
 
     private static readonly string _programs = Path.Combine(AppContext.BaseDirectory, ProgramFolder);
 
-    /// <summary>The programs of the services that came with the command; null in a checkout.</summary>
+    /// <summary>The folder of the service programs that ship with the command; null in a checkout.</summary>
     public static string? Programs { get; } = File.Exists(Path.Combine(_programs, VersionFile)) ? _programs : null;
 
-    /// <summary>Where it runs: the folder of the shop.</summary>
-    /// <exception cref="SetupException">It would write among the files of other programs.</exception>
+    /// <summary>The current directory, which is the shop's folder.</summary>
+    /// <exception cref="SetupException">
+    /// It is the home folder, whose .local folder belongs to other programs.
+    /// </exception>
     public static string Folder
     {
         get
@@ -34,7 +36,7 @@ internal static class InstalledPackage
     public static string ReadVersion() => File.ReadAllText(Path.Combine(_programs, VersionFile)).Trim();
 
     /// <summary>
-    /// The library of the deep models, if the package Ecom.Deep was downloaded into an instance; null if not.
+    /// Returns the folder of the deep-learning library if the package Ecom.Deep is in the instance; null otherwise.
     /// </summary>
     /// <param name="instance">Folder of the instance.</param>
     public static string? FindTorch(string instance)
@@ -48,11 +50,11 @@ internal static class InstalledPackage
             : null;
     }
 
-    /// <summary>File names of all migrations that the packaged services bring.</summary>
+    /// <summary>Returns the file names of all migrations in the packaged services.</summary>
     public static IReadOnlyList<string> ReadMigrations() =>
         [.. Directory.EnumerateFiles(_programs, "Ecom.*.dll").SelectMany(MigrationsIn)];
 
-    /// <summary>File names of the migrations in an assembly, which is not loaded.</summary>
+    /// <summary>Returns the file names of the migrations in an assembly without loading it.</summary>
     public static IReadOnlyList<string> MigrationsIn(string assembly)
     {
         using var file = new PEReader(File.OpenRead(assembly));
@@ -64,8 +66,8 @@ internal static class InstalledPackage
             .Select(parts => parts[1])];
     }
 
-    /// <summary>Refuses a command that works on the sources.</summary>
-    /// <exception cref="SetupException">They are not here.</exception>
+    /// <summary>Throws if the command runs from a package rather than a checkout.</summary>
+    /// <exception cref="SetupException">The sources are not available.</exception>
     public static void RequireSources(string command)
     {
         if (Programs is not null)

@@ -3,12 +3,14 @@ using System.Xml.Linq;
 
 namespace Ecom.Cli.Pack;
 
-/// <summary>The licence of a NuGet package, which takes it from Directory.Build.props or a file at the root.</summary>
+/// <summary>
+/// Reads the licence of a NuGet package, which comes from Directory.Build.props or a file in the repository root.
+/// </summary>
 internal static class Licence
 {
-    /// <summary>The licence as the field "license" of npm has it; null if the package has none.</summary>
+    /// <summary>Returns the licence in the format of npm's "license" field; null if the package has none.</summary>
     /// <param name="package">Path of the package.</param>
-    /// <param name="copyTo">A folder that gets the licence file, if there is one.</param>
+    /// <param name="copyTo">The folder to which the licence file is copied, if there is one.</param>
     public static string? Of(string package, string? copyTo = null)
     {
         using var archive = ZipFile.OpenRead(package);

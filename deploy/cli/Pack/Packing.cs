@@ -4,31 +4,31 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Pack;
 
-/// <summary>What is packed, and where to.</summary>
+/// <summary>The contents and output folder of <c>./ecom pack</c>.</summary>
 internal sealed record PackOptions
 {
     public required string Folder { get; init; }
 
-    /// <summary>True: also the native library of the deep models.</summary>
+    /// <summary>Whether to also pack the native library of the deep models.</summary>
     public bool Deep { get; init; }
 
-    /// <summary>True: the command alone, without the clients.</summary>
+    /// <summary>Whether to pack only the command, without the clients.</summary>
     public bool CommandOnly { get; init; }
 
-    /// <summary>True: programs are taken as they are, not built first.</summary>
+    /// <summary>Whether the programs are already built.</summary>
     public bool Built { get; init; }
 }
 
-/// <summary>Makes the packages of a checkout.</summary>
+/// <summary>Builds the packages of a checkout.</summary>
 internal sealed class Packing(PackOptions options, Release release, Action<string> report)
 {
     private const string BrowserClient = "shared/ecom-browser";
 
-    // Between two runs it is kept for nobody.
+    // A temporary staging folder, deleted after each run.
     private readonly string _stage = Path.Combine(Repository.MainInstance, "pack");
 
     /// <returns>Paths of the packages.</returns>
-    /// <exception cref="SetupException">A part cannot be built; carries the errors.</exception>
+    /// <exception cref="SetupException">A part cannot be built. The message has the errors.</exception>
     public async Task<IReadOnlyList<string>> RunAsync(CancellationToken cancellation)
     {
         Directory.CreateDirectory(options.Folder);
@@ -58,7 +58,7 @@ internal sealed class Packing(PackOptions options, Release release, Action<strin
         }
         finally
         {
-            // What fails early has made none, and its reason must be seen.
+            // An early failure leaves no folder, and deleting it would hide the original error.
             if (Directory.Exists(_stage))
             {
                 Directory.Delete(_stage, recursive: true);
@@ -72,7 +72,7 @@ internal sealed class Packing(PackOptions options, Release release, Action<strin
             .Select(service => PathOf($"artifacts/publish/{service.Assembly}/release")).ToArray();
         foreach (var folder in published.Where(Directory.Exists))
         {
-            // Publishing leaves files of earlier times.
+            // Publishing does not remove stale files.
             Directory.Delete(folder, recursive: true);
         }
 

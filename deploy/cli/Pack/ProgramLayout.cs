@@ -1,14 +1,14 @@
 namespace Ecom.Cli.Pack;
 
-/// <summary>Puts published programs into one folder: services share nine tenths of their files.</summary>
+/// <summary>Merges published programs into one folder, because the services share about 90 % of their files.</summary>
 internal static class ProgramLayout
 {
     // Native files of systems that the command does not run on.
     private static readonly string[] _foreign = ["win", "osx", "browser", "ios", "android", "maccatalyst", "tvos"];
 
-    /// <param name="programs">A folder for each.</param>
-    /// <param name="target">Is emptied first.</param>
-    /// <exception cref="InvalidOperationException">Two programs need different files of one name.</exception>
+    /// <param name="programs">The folder of each program.</param>
+    /// <param name="target">The output folder, which is emptied first.</param>
+    /// <exception cref="InvalidOperationException">Two programs need different files with the same name.</exception>
     public static void Merge(IEnumerable<string> programs, string target)
     {
         if (Directory.Exists(target))

@@ -3,12 +3,12 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Pack;
 
-/// <summary>What the packages of a checkout say of themselves.</summary>
+/// <summary>The version metadata of a checkout's packages.</summary>
 /// <param name="Version">
-/// Grows with each commit. With changes that are not committed it lies between this commit's and the next one's.
+/// Increases with each commit. With uncommitted changes, it sorts between this commit's version and the next.
 /// </param>
-/// <param name="Commit">Its hash.</param>
-/// <param name="Address">The repository's page; null if it has none that others can open.</param>
+/// <param name="Commit">The commit hash.</param>
+/// <param name="Address">The repository's web page; null if it has none.</param>
 internal sealed record Release(string Version, string Commit, Uri? Address)
 {
     /// <summary>Major and minor version; a release in CHANGELOG.md raises the minor one for what follows.</summary>
@@ -16,7 +16,7 @@ internal sealed record Release(string Version, string Commit, Uri? Address)
 
     public bool IsEdited => Version.Contains('-', StringComparison.Ordinal);
 
-    /// <exception cref="SetupException">There is no git, or not the whole history.</exception>
+    /// <exception cref="SetupException">Git is missing, or the clone is shallow.</exception>
     public static async Task<Release> ReadAsync(string root, TimeProvider clock, CancellationToken cancellation)
     {
         if (await GitAsync("rev-parse", "--is-shallow-repository") == "true")
@@ -42,10 +42,10 @@ internal sealed record Release(string Version, string Commit, Uri? Address)
             (await ExternalCommand.RunAsync("git", ["-C", root, .. arguments], cancellation)).Trim();
     }
 
-    /// <summary>The page of a remote repository, without the name and password that its address may carry.</summary>
+    /// <summary>Returns the web page of a Git remote, without any credentials in its URL.</summary>
     public static Uri? AddressOf(string remote)
     {
-        // git@host:path is how git itself writes an address for SSH.
+        // git@host:path is Git's short form of an SSH URL.
         var written = !remote.Contains("://", StringComparison.Ordinal) && remote.Split(':') is [var host, var path]
             ? $"ssh://{host}/{path}"
             : remote;

@@ -18,14 +18,16 @@ internal sealed record HashedKey
     /// <summary>Null: the services' own default.</summary>
     public int? RequestsPerSecond { get; init; }
 
-    /// <summary>Of each address that sends with a public key; null: the services' own default.</summary>
+    /// <summary>The rate limit per IP address for a public key; null for the services' default.</summary>
     public int? VisitorRequestsPerSecond { get; init; }
 
-    /// <summary>Whose pages may use it; null if it is not for pages.</summary>
+    /// <summary>The origins that may use the key; null if it is not for browsers.</summary>
     public IReadOnlyList<string>? Origins { get; init; }
 }
 
-/// <summary>Makes API keys: hashed for the services, in clear text for the owner of the instance.</summary>
+/// <summary>
+/// Generates API keys and stores them hashed for the services and in plain text for the instance's owner.
+/// </summary>
 internal static class ApiKeyFile
 {
     /// <summary>Client whose key the services send their traces, metrics and logs with.</summary>
@@ -38,15 +40,15 @@ internal static class ApiKeyFile
 
     public static string ClearPath(InstanceDirectory instance) => Path.Combine(instance.Root, ClearFile);
 
-    /// <summary>Clear keys by client.</summary>
+    /// <summary>Returns the plain-text keys by client.</summary>
     public static SortedDictionary<string, string> Read(InstanceDirectory instance) =>
         instance.Load<SortedDictionary<string, string>>(ClearFile) ?? [];
 
     /// <summary>
-    /// Adds the keys that are missing; those that somebody else added stay. A key whose hash was removed is revoked:
-    /// its client gets a new one.
+    /// Adds missing keys and keeps those added by the user. A key whose hash was removed is revoked, and its client
+    /// gets a new one.
     /// </summary>
-    /// <returns>Clear keys by client.</returns>
+    /// <returns>The plain-text keys by client.</returns>
     public static IReadOnlyDictionary<string, string> Ensure(InstanceDirectory instance, Action<string>? report = null)
     {
         var clear = Read(instance);
@@ -88,7 +90,7 @@ internal static class ApiKeyFile
         return clear;
     }
 
-    /// <summary>Puts clear keys that come from elsewhere in the place of the instance's own.</summary>
+    /// <summary>Replaces the instance's plain-text keys.</summary>
     public static void Restore(InstanceDirectory instance, IReadOnlyDictionary<string, string> clear) =>
         instance.Save(ClearFile, clear);
 

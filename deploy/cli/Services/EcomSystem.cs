@@ -4,7 +4,7 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>The three servers and the eight services of one instance, as one thing.</summary>
+/// <summary>Starts, stops and inspects the three servers and eight services of an instance.</summary>
 internal sealed class EcomSystem(InstanceDirectory instance)
 {
     public const string Database = "ecom";
@@ -26,12 +26,12 @@ internal sealed class EcomSystem(InstanceDirectory instance)
 
     public static EcomSystem OfCheckout() => new(new InstanceDirectory(Repository.MainInstance));
 
-    /// <summary>Keeps other commands from starting and stopping the system.</summary>
+    /// <summary>Prevents other commands from starting or stopping the system.</summary>
     public Task<IDisposable> LockAsync(Action<string> report, CancellationToken cancellation) =>
         instance.LockAsync("system", report, cancellation);
 
-    /// <summary>Brings everything up and waits until it is ready; what runs already is left alone.</summary>
-    /// <exception cref="SetupException">Something cannot be started; says what and what to do.</exception>
+    /// <summary>Starts everything that is not running and waits until it is ready.</summary>
+    /// <exception cref="SetupException">Something cannot be started. The message suggests a remedy.</exception>
     public async Task UpAsync(UpOptions options, Action<string> report, CancellationToken cancellation)
     {
         using var alone = await LockAsync(report, cancellation);
@@ -88,9 +88,9 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         ServicePrograms.RemoveOld(instance);
     }
 
-    /// <summary>Starts the servers alone, if they do not run.</summary>
+    /// <summary>Starts only the servers, if they are not running.</summary>
     /// <exception cref="SetupException">
-    /// One cannot be started, or others are asked for than the system ran on.
+    /// A server cannot be started, or the requested servers differ from those used before.
     /// </exception>
     public async Task<InfrastructureAddresses> StartServersAsync(
         UpOptions options, Action<string> report, CancellationToken cancellation)
@@ -101,7 +101,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     }
 
     /// <summary>
-    /// Starts a server or service that has ended, as <see cref="UpAsync"/> did; a server answers then.
+    /// Restarts a stopped server or service as <see cref="UpAsync"/> started it. For a server, waits until it responds.
     /// </summary>
     public async Task StartAgainAsync(string name, CancellationToken cancellation)
     {
@@ -156,12 +156,12 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         }
     }
 
-    /// <summary>Ends whatever runs in the folder and deletes it.</summary>
+    /// <summary>Stops all processes of the instance in a folder and deletes the folder.</summary>
     public static async Task RemoveAsync(string folder, CancellationToken cancellation)
     {
         if (Directory.Exists(folder))
         {
-            // PostgreSQL stops by itself: killed, it would leave memory of the system behind.
+            // Stop PostgreSQL cleanly, because killing it would leak shared memory.
             var instance = new InstanceDirectory(folder);
             await instance.Processes.KillAllAsync(except: PostgresServer.Name, cancellation);
             var servers = new PrivateInfrastructure(instance, forTests: false);
@@ -171,9 +171,9 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         }
     }
 
-    /// <summary>PostgreSQL's administrator on the servers that the system ran on last.</summary>
+    /// <summary>Returns the administrator connection of the PostgreSQL server that the system last used.</summary>
     /// <returns>Npgsql connection string.</returns>
-    /// <exception cref="SetupException">The system never ran, or other servers are asked for.</exception>
+    /// <exception cref="SetupException">The system has never run, or different servers are requested.</exception>
     public string FindPostgres()
     {
         var given = GivenAddresses.FromEnvironment(Environment.GetEnvironmentVariable);
@@ -216,8 +216,8 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         return [.. services, .. servers];
     }
 
-    /// <summary>Takes the servers that the options and the environment ask for; starts nothing.</summary>
-    /// <exception cref="SetupException">Others are asked for than the system ran on.</exception>
+    /// <summary>Selects the servers from the options and the environment without starting them.</summary>
+    /// <exception cref="SetupException">The requested servers differ from those used before.</exception>
     public ServerChoice Choose(UpOptions options)
     {
         _given = options.OwnServers
@@ -241,7 +241,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
             .ToDictionary(variable => (string)variable.Key, variable => (string?)variable.Value ?? "");
 
-    // Its configuration; null while it does not run.
+    // Returns its connection configuration, or null if it is not running.
     private async Task<string?> FindOwnRedisAsync(bool docker, CancellationToken cancellation) =>
         instance.Processes.Find(RedisServer.Name) is not null
         || (docker && await _containers.HasAsync(RedisServer.Name, cancellation))

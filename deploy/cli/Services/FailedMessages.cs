@@ -3,20 +3,20 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>Which failed messages are meant; null parts mean all.</summary>
+/// <summary>Selects failed messages. A null property matches all.</summary>
 /// <param name="Service">Name of a service.</param>
 /// <param name="Queue">Name of a consumer's queue.</param>
-/// <param name="Type">Name of a message, full or its last part.</param>
+/// <param name="Type">The full or short name of a message type.</param>
 internal sealed record FailedFilter(string? Service, string? Queue, string? Type);
 
-/// <summary>Messages that the services of the running system could not handle, by their <c>/v1/errors</c>.</summary>
+/// <summary>Manages the failed messages of the running services through their <c>/v1/errors</c> routes.</summary>
 internal sealed class FailedMessages(SystemClient client)
 {
     // The console consumes nothing.
     private static readonly string[] _services =
         [.. ServiceDefinition.All.Select(service => service.Name).Where(name => name != "console")];
 
-    /// <summary>Names of the services that a filter means, in the order in which they are listed.</summary>
+    /// <summary>Returns the names of the services that match a filter, in display order.</summary>
     /// <exception cref="SetupException">No such service.</exception>
     public static IReadOnlyList<string> ServicesOf(FailedFilter filter)
     {
@@ -34,7 +34,7 @@ internal sealed class FailedMessages(SystemClient client)
         return owner is null ? _services : [owner];
     }
 
-    /// <summary>The newest failed messages of a service, and counts of all that fit.</summary>
+    /// <summary>Returns the newest failed messages of a service and the counts of all matches.</summary>
     public async Task<JsonNode> ListAsync(
         string service, FailedFilter filter, string state, int limit, CancellationToken cancellation)
     {
@@ -44,7 +44,7 @@ internal sealed class FailedMessages(SystemClient client)
         return (await client.GetAsync(service, path, cancellation))!;
     }
 
-    /// <summary>One message with everything, and the service that has it; null if none has.</summary>
+    /// <summary>Returns the details of a message and its service; null if no service has it.</summary>
     public async Task<(string Service, JsonNode Detail)?> FindAsync(
         Guid id, FailedFilter filter, CancellationToken cancellation)
     {
@@ -59,26 +59,27 @@ internal sealed class FailedMessages(SystemClient client)
         return null;
     }
 
-    /// <summary>Gives a message back to its queue.</summary>
+    /// <summary>Returns a message to its queue.</summary>
     public async Task ReplayAsync(string service, Guid id, CancellationToken cancellation) =>
         await client.PostAsync(service, $"/v1/errors/{id}/replay", null, cancellation);
 
-    /// <summary>Gives parked messages of a service back to their queues.</summary>
-    /// <returns>How many.</returns>
+    /// <summary>Returns the parked messages of a service to their queues.</summary>
+    /// <returns>The number of messages replayed.</returns>
     public Task<long> ReplayAsync(string service, FailedFilter filter, CancellationToken cancellation) => RepeatAsync(
         service, filter, "/v1/errors/replay", new { queue = filter.Queue, type = filter.Type }, cancellation);
 
-    /// <summary>Gives up a parked message.</summary>
+    /// <summary>Discards a parked message.</summary>
     public async Task DiscardAsync(string service, Guid id, string reason, CancellationToken cancellation) =>
         await client.PostAsync(service, $"/v1/errors/{id}/discard", new { reason }, cancellation);
 
-    /// <summary>Gives up parked messages of a service.</summary>
-    /// <returns>How many.</returns>
+    /// <summary>Discards the parked messages of a service.</summary>
+    /// <returns>The number of messages replayed.</returns>
     public Task<long> DiscardAsync(
         string service, FailedFilter filter, string reason, CancellationToken cancellation) => RepeatAsync(
         service, filter, "/v1/errors/discard", new { queue = filter.Queue, type = filter.Type, reason }, cancellation);
 
-    // A request handles a bounded number; what fails again meanwhile must not keep this going for ever.
+    // Each request handles a limited number. Stop at the initial count, so that messages that fail again do not cause
+    // an endless loop.
     private async Task<long> RepeatAsync(
         string service, FailedFilter filter, string path, object body, CancellationToken cancellation)
     {

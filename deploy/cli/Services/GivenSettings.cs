@@ -4,8 +4,8 @@ using Ecom.Cli.Infrastructure;
 namespace Ecom.Cli.Services;
 
 /// <summary>
-/// Settings of services in the environment of the command, such as <c>Ingestion__BaseCurrency</c>. One that is not
-/// given again stays as it is while its service runs.
+/// The service settings in the command's environment, such as <c>Ingestion__BaseCurrency</c>. A setting that is not
+/// repeated keeps its value while its service is running.
 /// </summary>
 /// <remarks>
 /// Only names are written to disk, for a value may be a secret; the values of a running service are in its own
@@ -25,10 +25,12 @@ internal sealed partial class GivenSettings
     private readonly SortedDictionary<string, string[]>? _before;
     private readonly Dictionary<string, string> _kept;
 
-    /// <param name="instance">Remembers what was given.</param>
+    /// <param name="instance">Stores the names of the provided settings.</param>
     /// <param name="environment">The environment of the command.</param>
-    /// <param name="known">The settings that the services have; asked only if there is something to look up.</param>
-    /// <exception cref="SetupException">A setting is given that no service knows; says which is meant.</exception>
+    /// <param name="known">Returns the settings that the services support. It is called only when needed.</param>
+    /// <exception cref="SetupException">
+    /// A provided setting is unknown. The message suggests the nearest one.
+    /// </exception>
     public GivenSettings(
         InstanceDirectory instance, IReadOnlyDictionary<string, string> environment, Func<KnownSettings> known)
     {
@@ -54,23 +56,23 @@ internal sealed partial class GivenSettings
         }
     }
 
-    /// <summary>What is kept from an earlier start and was not given again, as <c>name=value</c>.</summary>
+    /// <summary>The settings kept from an earlier start and not provided again, as <c>name=value</c>.</summary>
     public IEnumerable<string> Kept => _kept
         .ExceptBy(_given.Keys, setting => setting.Key, StringComparer.OrdinalIgnoreCase)
         .Select(setting => $"{setting.Key}={setting.Value}");
 
-    /// <summary>The retention that an instance has kept, by the names of its settings.</summary>
+    /// <summary>Returns the stored retention settings of an instance.</summary>
     public static Dictionary<string, string> RetentionOf(InstanceDirectory instance) =>
         instance.Load<Dictionary<string, string>>(RetentionFile) ?? [];
 
-    /// <summary>The variables about its shop that an instance has kept.</summary>
+    /// <summary>Returns the stored shop settings of an instance.</summary>
     public static Dictionary<string, string> ShopOf(InstanceDirectory instance) =>
         instance.Load<Dictionary<string, string>>(ShopFile) ?? [];
 
-    /// <summary>What a service gets of it: its own settings, and those that all services read.</summary>
+    /// <summary>Returns the settings of a service: its own and the shared ones.</summary>
     public IReadOnlyDictionary<string, string> For(ServiceDefinition service)
     {
-        // Services read names in any case.
+        // Setting names are case-insensitive.
         var own = _given.Concat(_kept).Where(variable => Concerns(variable.Key, service))
             .DistinctBy(variable => variable.Key, StringComparer.OrdinalIgnoreCase)
             .ToDictionary(StringComparer.OrdinalIgnoreCase);
@@ -86,8 +88,8 @@ internal sealed partial class GivenSettings
         return own;
     }
 
-    /// <summary>Remembers what the services were given.</summary>
-    /// <returns>Names that were given when the system ran before, and are no longer.</returns>
+    /// <summary>Records the settings passed to the services.</summary>
+    /// <returns>The names of settings that were provided at the previous start but are not now.</returns>
     public IReadOnlyList<string> Remember(IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> environments)
     {
         var now = new SortedDictionary<string, string[]>(
@@ -99,13 +101,13 @@ internal sealed partial class GivenSettings
         return [.. (_before ?? []).Values.SelectMany(names => names).Except(now.Values.SelectMany(names => names))];
     }
 
-    // A system that was started before names were remembered has at least the settings of its own section.
+    // If the system was started before names were recorded, use the settings of the service's own section.
     private IEnumerable<string> Before(ServiceDefinition service, IEnumerable<string> all) =>
         _before is null
             ? all.Where(name => service.Key.Equals(SectionOf(name), StringComparison.OrdinalIgnoreCase))
             : _before.GetValueOrDefault(service.Name, []);
 
-    // A list is replaced whole, and what is given for the shop replaces what one service had of its own.
+    // A list is replaced entirely, and a shop-wide setting replaces a service's own.
     private static bool Replaces(string given, string kept) =>
         given.ToUpperInvariant().Split("__") is [var section, var field, ..]
         && kept.ToUpperInvariant().Split("__") is [var keptSection, var keptField, ..]

@@ -4,8 +4,8 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>What an answer of <c>/health/ready</c> says about a service that may well be ready.</summary>
-/// <param name="Rebuild">How far a rebuild is; null if none runs.</param>
+/// <summary>The notices in a <c>/health/ready</c> response, which a ready service can also report.</summary>
+/// <param name="Rebuild">The progress of a rebuild; null if none is running.</param>
 /// <param name="Jobs">Background work that is failing; null if none is.</param>
 /// <param name="Warning">A problem with the installation that an operator should fix, or null.</param>
 internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, string? Warning)
@@ -18,7 +18,7 @@ internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, strin
             (string?)health.Rows().FirstOrDefault(check => (string?)check["name"] == name)?["description"];
     }
 
-    /// <summary>An answer that is not JSON says nothing.</summary>
+    /// <summary>Parses a response. One that is not JSON has no notices.</summary>
     public static HealthNotes Parse(string health)
     {
         try

@@ -4,8 +4,8 @@ using System.Runtime.Loader;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>The settings that the services have: the properties of the classes of options in their programs.</summary>
-/// <param name="options">Classes that name their section of the configuration in a constant <c>Section</c>.</param>
+/// <summary>The settings that the services support, read from the properties of their options classes.</summary>
+/// <param name="options">The classes that declare their configuration section in a <c>Section</c> constant.</param>
 internal sealed class KnownSettings(IEnumerable<Type> options)
 {
     private const string Separator = "__";
@@ -16,7 +16,9 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         .DistinctBy(known => known.Section, StringComparer.OrdinalIgnoreCase)
         .ToDictionary(known => known.Section!, known => known.Type, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Reads the services' built programs. Nothing of them runs, and a build may write over them.</summary>
+    /// <summary>
+    /// Reads the settings from in-memory copies of the built services, without running or locking them.
+    /// </summary>
     public static KnownSettings OfPrograms()
     {
         var programs = new AssemblyLoadContext("settings", isCollectible: true);
@@ -40,7 +42,7 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         }
     }
 
-    /// <summary>Whether a service reads a section of this name, or one so like it that it must be meant.</summary>
+    /// <summary>Returns whether a section name is a known section or a likely misspelling of one.</summary>
     public bool Concerns(string section) =>
         _sections.ContainsKey(section) || EditDistance.Between(Nearest(_sections.Keys, section), section) <= 2;
 
@@ -53,13 +55,13 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         return correct.Equals(variable, StringComparison.OrdinalIgnoreCase) ? null : correct;
     }
 
-    // The way from an object to a value that comes nearest to the one that is asked for.
+    // Returns the valid property path that is closest to the requested one.
     private static IEnumerable<string> Follow(Type type, string[] path)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
         if (ItemOf(type) is { } item)
         {
-            // A list by position, a dictionary by any name.
+            // Lists are indexed by position, and dictionaries by any key.
             return [path is [var key, ..] ? key : "0", .. Follow(item, path is [] ? [] : path[1..])];
         }
 
@@ -105,7 +107,7 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
         }
         catch (ReflectionTypeLoadException some)
         {
-            // Types that need what this command does not bring are no options.
+            // Types with unavailable dependencies are not options classes.
             return some.Types.OfType<Type>();
         }
     }

@@ -3,9 +3,7 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>
-/// Keeps the logs of services and servers from growing without end: of each, the last part and the one before.
-/// </summary>
+/// <summary>Rotates the logs of services and servers, keeping the current and the previous file.</summary>
 internal static class LogRotation
 {
     public const string Name = "log-rotation";
@@ -13,7 +11,7 @@ internal static class LogRotation
     private const long MostBytes = 20_000_000;
     private const int SecondsBetweenLooks = 60;
 
-    // Whoever writes a log appends to it, and so goes on at the start of the emptied file.
+    // Writers open their log in append mode, so they continue at the start of the truncated file.
     private const string Script = """
         while sleep "$3"; do
             for log in "$1"/*.log; do
@@ -25,7 +23,7 @@ internal static class LogRotation
         done
         """;
 
-    /// <summary>Starts it, unless it runs.</summary>
+    /// <summary>Starts the rotation process unless it is running.</summary>
     public static void Start(
         InstanceDirectory instance, long mostBytes = MostBytes, double secondsBetweenLooks = SecondsBetweenLooks)
     {

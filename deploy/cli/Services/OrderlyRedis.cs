@@ -2,26 +2,24 @@ using StackExchange.Redis;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>
-/// Tells the services that Redis was stopped in order, so that they need not make again what it holds.
-/// </summary>
+/// <summary>Marks a clean shutdown of Redis, so that the services do not need to rebuild its data.</summary>
 /// <remarks>
-/// A server that starts again may lack its last writes. So the last thing that is written to it, after every service
-/// has stopped, is that the services' markers are closed: a server that still knows this knows all that came before.
-/// Such a marker is opened once, before the services start; a crash afterwards counts as a loss, as ever.
+/// A restarted server may have lost its last writes. So the final write, after all services have stopped, closes their
+/// markers: if that write survived, so did all earlier ones. Closed markers are reopened once before the services
+/// start, and a later crash counts as data loss as usual.
 /// </remarks>
 /// <param name="configuration">StackExchange.Redis configuration of the instance's own server.</param>
 internal sealed class OrderlyRedis(string configuration)
 {
-    /// <summary>Call it when no service runs any more, right before the server is stopped.</summary>
-    /// <returns>False if the server does not answer or cannot write: its next start counts as a loss.</returns>
+    /// <summary>Closes the markers. Call it after all services have stopped, just before the server stops.</summary>
+    /// <returns>False if the server is unavailable or cannot write. Its next start then counts as data loss.</returns>
     public Task<bool> TryCloseAsync() => TryUpdateMarkersAsync((marker, run) => marker.Close(run));
 
-    /// <summary>Call it when the server has started, before any service does.</summary>
-    /// <returns>False if the server does not answer or cannot write: this start counts as a loss.</returns>
+    /// <summary>Reopens the markers. Call it after the server has started and before any service does.</summary>
+    /// <returns>False if the server is unavailable or cannot write. This start then counts as data loss.</returns>
     public Task<bool> TryOpenAsync() => TryUpdateMarkersAsync((marker, run) => marker.Open(run));
 
-    // On disk before anything that follows: else a crash would leave a closed marker that is no longer true.
+    // Flush to disk at once, or a crash could leave a closed marker that is no longer valid.
     private async Task<bool> TryUpdateMarkersAsync(Func<RedisMarker, string, RedisMarker> update)
     {
         try

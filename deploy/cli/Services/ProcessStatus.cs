@@ -8,23 +8,23 @@ internal sealed record ProcessStatus
     /// <summary>"service" or "server".</summary>
     public required string Kind { get; init; }
 
-    /// <summary>Null: it does not run.</summary>
+    /// <summary>The process id; null if it is not running.</summary>
     public int? ProcessId { get; init; }
 
-    /// <summary>"127.0.0.1", but for servers of the user's own.</summary>
+    /// <summary>"127.0.0.1", except for external servers.</summary>
     public string Host { get; init; } = "127.0.0.1";
 
     public int? Port { get; init; }
 
-    /// <summary>As clients write it; a service's has no slash at its end.</summary>
+    /// <summary>The address as clients use it, without a trailing slash.</summary>
     public string? Address => Port is null ? null : $"{(Kind == "service" ? "http://" : "")}{Host}:{Port}";
 
     public required bool Ready { get; init; }
 
-    /// <summary>How far a rebuild of what it keeps in Redis is, in the service's words; null if none runs.</summary>
+    /// <summary>The service's description of its Redis rebuild progress; null if no rebuild is running.</summary>
     public string? Rebuild { get; init; }
 
-    /// <summary>Background work that is failing, in the service's words; null if none is.</summary>
+    /// <summary>The service's description of its failing background jobs; null if none is failing.</summary>
     public string? Failing { get; init; }
 
     /// <summary>A problem with the installation that an operator should fix, or null.</summary>

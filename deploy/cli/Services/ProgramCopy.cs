@@ -1,12 +1,12 @@
 namespace Ecom.Cli.Services;
 
-/// <summary>Keeps a copy of a built program, from which it runs.</summary>
+/// <summary>Maintains the copy of a built program that a service runs from.</summary>
 /// <remarks>
-/// A build writes into files in place; a process that has them mapped would crash or mix two versions.
+/// A build overwrites files in place, so a process that has them mapped would crash or mix two versions.
 /// </remarks>
 internal static class ProgramCopy
 {
-    /// <summary>Makes a folder equal to another; only files that differ are written.</summary>
+    /// <summary>Mirrors a folder, writing only the files that differ.</summary>
     public static void Update(string source, string target)
     {
         Directory.CreateDirectory(target);

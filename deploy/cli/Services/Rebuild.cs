@@ -5,17 +5,17 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>Rebuilds what a service keeps in Redis, through its API, while it runs.</summary>
-/// <param name="client">Asks the services.</param>
+/// <summary>Rebuilds the Redis state of a running service through its API.</summary>
+/// <param name="client">Calls the services.</param>
 /// <param name="report">Called with the progress, every two seconds.</param>
 internal sealed class Rebuild(SystemClient client, Action<string> report)
 {
-    /// <summary>Entities that are compared unless another number is given.</summary>
+    /// <summary>The default number of entities to compare.</summary>
     public const int DefaultVerified = 10_000;
 
     public static readonly string[] Services = ["feature-store", "fraud", "recommendation", "profiling"];
 
-    /// <summary>Those whose generations can be compared.</summary>
+    /// <summary>The services whose generations can be compared.</summary>
     public static readonly string[] Comparable = ["feature-store", "fraud"];
 
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(500);
@@ -26,8 +26,8 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
 
     /// <param name="service">One of <see cref="Services"/>.</param>
     /// <param name="verify">Entities to compare; 0 is none.</param>
-    /// <param name="fromLog">Whether feature-store's history is filled from ingestion's log before.</param>
-    /// <param name="cancellation">Stops waiting; the rebuild goes on.</param>
+    /// <param name="fromLog">Whether to first backfill feature-store's history from ingestion's log.</param>
+    /// <param name="cancellation">Stops waiting. The rebuild continues.</param>
     public Task<RebuildResult> RunAsync(
         string service, int verify, bool fromLog, CancellationToken cancellation) => service switch
         {
@@ -93,7 +93,7 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
         const string Path = "/v1/generations";
 
         var before = Newest(await client.GetAsync(Service, Path, cancellation), "current")
-            ?? throw new SetupException("No model is promoted yet: there are no lists to make again.");
+            ?? throw new SetupException("No model is promoted yet: there are no lists to rebuild.");
         await client.PostAsync(Service, Path, null, cancellation);
         while (true)
         {
@@ -112,7 +112,7 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
 
             if (newest["state"]?.GetValue<string>() == "failed")
             {
-                throw new SetupException($"The lists could not be made: {newest["error"]}");
+                throw new SetupException($"The lists could not be built: {newest["error"]}");
             }
 
             Say($"generation {Number(newest)}: lists of {newest["customers"]} customers");
@@ -127,7 +127,7 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
         var answer = await client.PostAsync("profiling", Path, null, cancellation);
         while (answer?["waiting"]?.GetValue<long>() is > 0 and var waiting)
         {
-            Say($"{waiting:N0} of {answer["customers"]} profiles wait");
+            Say($"{waiting:N0} of {answer["customers"]} profiles are pending");
             await Task.Delay(_poll, cancellation);
             answer = await client.GetAsync("profiling", Path, cancellation);
         }
@@ -156,18 +156,18 @@ internal sealed class Rebuild(SystemClient client, Action<string> report)
         (generation?["number"] ?? generation?["generation"])?.GetValue<long>();
 }
 
-/// <summary>What a rebuild did.</summary>
+/// <summary>The result of a rebuild.</summary>
 internal sealed record RebuildResult
 {
     public required string Service { get; init; }
 
-    /// <summary>The generation that serves now; null where there are none.</summary>
+    /// <summary>The generation now serving; null if the service has no generations.</summary>
     public long? Generation { get; init; }
 
-    /// <summary>Records that it was filled from: events, payments, lists, or profiles.</summary>
+    /// <summary>The number of source records: events, payments, lists or profiles.</summary>
     public required long Records { get; init; }
 
-    /// <summary>From the request to the switch.</summary>
+    /// <summary>The time from the request until the switch.</summary>
     public required double Seconds { get; init; }
 
     /// <summary>Entities compared bit for bit with the generation before; null if none were.</summary>

@@ -4,12 +4,12 @@ using StackExchange.Redis;
 namespace Ecom.Cli.Services;
 
 /// <summary>
-/// Turns the commands in Redis' file into a snapshot before a planned stop. Redis serves meanwhile, and loads a
-/// snapshot several times faster than it replays commands.
+/// Rewrites Redis' append-only file as a snapshot before a planned stop. Redis keeps serving during the rewrite, and
+/// loads a snapshot several times faster than it replays commands.
 /// </summary>
 internal static class RedisCompaction
 {
-    // Fewer are replayed in about a quarter of a second.
+    // Below this size, replaying takes at most about a quarter of a second.
     private const long FewBytes = 8 * 1024 * 1024;
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(100);
@@ -29,7 +29,7 @@ internal static class RedisCompaction
                 return;
             }
 
-            report("redis compacts its file for a quick start; the services still answer");
+            report("redis compacts its file for a quick start; the services stay available");
             await server.SaveAsync(SaveType.BackgroundRewriteAppendOnlyFile);
             if ((await AwaitRewriteAsync(server, limit.Token))["aof_last_bgrewrite_status"] != "ok")
             {

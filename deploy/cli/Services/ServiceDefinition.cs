@@ -2,7 +2,7 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>What is known of a service without running it.</summary>
+/// <summary>The static description of a service.</summary>
 /// <param name="Name">Kebab case: folder below <c>services/</c>, process name, log file.</param>
 /// <param name="Key">
 /// Its name in configuration, for example <c>Services:FeatureStore</c>; the assembly is <c>Ecom.</c> + this.

@@ -5,7 +5,7 @@ using Ecom.Cli.Pack;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>What each service is given: addresses, keys, where it may write.</summary>
+/// <summary>Builds the environment variables of each service: addresses, keys and storage paths.</summary>
 internal sealed class ServiceEnvironment(
     InstanceDirectory instance,
     InfrastructureAddresses addresses,
@@ -22,8 +22,8 @@ internal sealed class ServiceEnvironment(
         new($"http://127.0.0.1:{instance.Ports.Known(service.Name)}");
 
     /// <param name="service">The service to start.</param>
-    /// <param name="given">What the user sets of it.</param>
-    /// <exception cref="SetupException">The user sets what the command makes itself.</exception>
+    /// <param name="given">The user's settings for the service.</param>
+    /// <exception cref="SetupException">The user sets a variable that the command manages.</exception>
     public IReadOnlyDictionary<string, string> For(
         ServiceDefinition service, IReadOnlyDictionary<string, string> given)
     {
@@ -33,7 +33,7 @@ internal sealed class ServiceEnvironment(
             if (variables.TryGetValue(name, out var made) ? made != value : IsAddress(name))
             {
                 throw new SetupException(
-                    $"{name} cannot be set: ./ecom makes it itself. It takes the addresses of servers from "
+                    $"{name} cannot be set: ./ecom manages it. It takes the addresses of servers from "
                     + "ECOM_POSTGRES, ECOM_REDIS and ECOM_RABBITMQ, and the share of traces from --sample-ratio. "
                     + "Nothing was changed.");
             }
@@ -59,7 +59,7 @@ internal sealed class ServiceEnvironment(
         return variables.Concat(given.Where(setting => !variables.ContainsKey(setting.Key))).ToDictionary();
     }
 
-    /// <summary>Whether a variable says where something is, which only the command knows.</summary>
+    /// <summary>Returns whether a variable is an address, which only the command may set.</summary>
     public static bool IsAddress(string variable) =>
         variable.StartsWith("ConnectionStrings__", StringComparison.OrdinalIgnoreCase)
         || variable.StartsWith("Services__", StringComparison.OrdinalIgnoreCase);

@@ -10,7 +10,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
 {
     private const string ReadyPath = "/health/ready?brief=true";
 
-    // To look through all processes takes longer than to ask the service.
+    // Scanning all processes takes longer than polling the service.
     private const int PollsForEachLook = 5;
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(25);
     private static readonly TimeSpan _startLimit = TimeSpan.FromMinutes(3);
@@ -18,7 +18,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan _launchLimit = TimeSpan.FromSeconds(10);
 
-    /// <summary>Gives every service that does not run a port.</summary>
+    /// <summary>Assigns a port to every service that is not running.</summary>
     public async Task TakePortsAsync(CancellationToken cancellation)
     {
         foreach (var service in ServiceDefinition.All.Where(service => instance.Processes.Find(service.Name) is null))
@@ -30,7 +30,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     }
 
     /// <summary>Starts a service unless it runs from the same binaries with the same environment already.</summary>
-    /// <returns>What was done, for the user; null if nothing.</returns>
+    /// <returns>A description of the action for the user; null if nothing was done.</returns>
     public async Task<string?> StartAsync(
         ServiceDefinition service, IReadOnlyDictionary<string, string> environment, CancellationToken cancellation)
     {
@@ -65,11 +65,11 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
     }
 
     /// <exception cref="SetupException">
-    /// The service ended, or is not ready in time; carries its last log lines.
+    /// The service exited or timed out. The message has its last log lines.
     /// </exception>
     public async Task WaitUntilReadyAsync(ServiceDefinition service, CancellationToken cancellation)
     {
-        var answer = "no answer";
+        var answer = "no response";
         var polls = 0;
         for (var waited = TimeSpan.Zero; waited < _startLimit; waited += _poll)
         {
@@ -77,7 +77,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
             {
                 throw new SetupException(
                     $"{service.Name} has ended. Its last lines:\n{instance.LogTail(service.Name, 20)}\n"
-                    + $"The whole log: ./ecom logs {service.Name}. When the cause is removed: ./ecom up");
+                    + $"Full log: ./ecom logs {service.Name}. After fixing the cause: ./ecom up");
             }
 
             (var ready, answer) = await AskAsync(service, cancellation);
@@ -90,12 +90,12 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
         }
 
         throw new SetupException(
-            $"{service.Name} is not ready after {_startLimit.TotalMinutes:0} minutes. {ReadyPath} answers:\n{answer}\n"
+            $"{service.Name} is not ready after {_startLimit.TotalMinutes:0} minutes. {ReadyPath} returns:\n{answer}\n"
             + $"Its last lines:\n{instance.LogTail(service.Name)}\n"
-            + $"The whole log: ./ecom logs {service.Name}. When the cause is removed: ./ecom up");
+            + $"Full log: ./ecom logs {service.Name}. After fixing the cause: ./ecom up");
     }
 
-    /// <summary>Whether a service is ready, and what else it says.</summary>
+    /// <summary>Returns whether a service is ready, and its health notices.</summary>
     public async Task<(bool Ready, HealthNotes Notes)> ReadHealthAsync(
         ServiceDefinition service, CancellationToken cancellation)
     {
@@ -122,7 +122,7 @@ internal sealed class ServiceProcesses(InstanceDirectory instance)
         }
         catch (TaskCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            return (false, "no answer within 5 seconds");
+            return (false, "no response within 5 seconds");
         }
     }
 

@@ -15,7 +15,7 @@ internal static class ServicePrograms
         InstalledPackage.Programs
         ?? Path.Combine(Repository.Root, "artifacts", "bin", service.Assembly, "release");
 
-    // A package has the programs of all services in one folder: the first one copies them.
+    // In a package, all services share one folder, which the first service copies.
     public static string Copy(InstanceDirectory instance, ServiceDefinition service)
     {
         var name = InstalledPackage.Programs is null ? service.Name : InstalledPackage.ReadVersion();
@@ -28,7 +28,7 @@ internal static class ServicePrograms
         return copy;
     }
 
-    /// <summary>Deletes programs of other versions of the package, which nothing runs from any more.</summary>
+    /// <summary>Deletes the unused programs of other package versions.</summary>
     public static void RemoveOld(InstanceDirectory instance)
     {
         if (InstalledPackage.Programs is not null)

@@ -5,7 +5,7 @@ using Ecom.Cli.Pack;
 
 namespace Ecom.Cli.Services;
 
-/// <summary>Recognises whether files have changed, by path, size and time of change.</summary>
+/// <summary>Detects file changes by path, size and modification time.</summary>
 internal static class SourceStamp
 {
     private static readonly string[] _sources =

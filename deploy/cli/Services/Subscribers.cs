@@ -1,13 +1,13 @@
 namespace Ecom.Cli.Services;
 
 /// <summary>
-/// The queues that must exist before a service publishes: RabbitMQ confirms also what no queue receives. A unit test
-/// compares them with the consumers in the code.
+/// The queues that must exist before a service publishes, because RabbitMQ also confirms messages that reach no queue.
+/// A unit test compares them with the consumers in the code.
 /// </summary>
 internal static class Subscribers
 {
     /// <param name="service">Name of the service that publishes.</param>
-    /// <returns>Empty for a service whose messages nobody must have.</returns>
+    /// <returns>The queue names; empty if the service has no required subscribers.</returns>
     public static IReadOnlyList<string> Of(string service) =>
     [
         .. ServiceDefinition.All.Single(known => known.Name == service).ReadSettings()

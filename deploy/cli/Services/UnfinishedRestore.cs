@@ -3,7 +3,7 @@ using Ecom.Cli.Infrastructure;
 namespace Ecom.Cli.Services;
 
 /// <summary>
-/// Marks the time in which a restore replaces database, files, privacy key, Redis and queues one after another.
+/// Marks the phase in which a restore replaces the database, files, privacy key, Redis data and queues one by one.
 /// </summary>
 internal static class UnfinishedRestore
 {
@@ -13,13 +13,13 @@ internal static class UnfinishedRestore
 
     public static void End(InstanceDirectory instance) => File.Delete(Path.Combine(instance.Root, Marker));
 
-    /// <exception cref="SetupException">A restore was interrupted during that time.</exception>
+    /// <exception cref="SetupException">A restore was interrupted in that phase.</exception>
     public static void RequireNone(InstanceDirectory instance)
     {
         if (instance.Load<string>(Marker) is { } backup)
         {
             throw new SetupException(
-                $"The restore of {backup} was interrupted, so the shop's parts may not belong together. Run the same "
+                $"The restore of {backup} was interrupted, so the shop's data may be inconsistent. Run the same "
                 + "./ecom restore again, with --replace.");
         }
     }

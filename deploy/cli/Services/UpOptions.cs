@@ -1,23 +1,23 @@
 namespace Ecom.Cli.Services;
 
-/// <summary>How the whole system is started.</summary>
+/// <summary>The options for starting the system.</summary>
 internal sealed record UpOptions
 {
-    /// <summary>True: servers are containers of a Docker engine.</summary>
+    /// <summary>Whether the servers run as Docker containers.</summary>
     public bool Docker { get; init; }
 
-    /// <summary>Share of new traces that are kept, 0 to 1; null for a few a second of each service.</summary>
+    /// <summary>The share of new traces that are sampled, from 0 to 1; null for a few per second per service.</summary>
     public double? SampleRatio { get; init; }
 
-    /// <summary>True: the services' programs are taken as they are, not built first.</summary>
+    /// <summary>Whether the services are already built.</summary>
     public bool Built { get; init; }
 
-    /// <summary>True: servers of the instance's own, even if addresses of others are in the environment.</summary>
+    /// <summary>Whether to use private servers even if the environment names external ones.</summary>
     public bool OwnServers { get; init; }
 
-    /// <summary>True: the system may go over to other servers than it ran on, where its data is not.</summary>
+    /// <summary>Whether the system may switch to different servers, which do not have its data.</summary>
     public bool ChangeServers { get; init; }
 
-    /// <summary>What every service is given besides its own settings.</summary>
+    /// <summary>Additional environment variables for every service.</summary>
     public IReadOnlyDictionary<string, string> Variables { get; init; } = new Dictionary<string, string>();
 }

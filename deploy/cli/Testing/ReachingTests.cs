@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Ecom.Cli.Testing;
 
 /// <summary>
-/// Finds the test classes that can reach a changed file. Tests and tools are followed file by file, by the names that
-/// they use; a service or a shared library counts as a whole, because a test hosts it as a whole.
+/// Finds the test classes affected by changed files. Tests and tools are traced file by file through the names they
+/// use. A service or shared library counts as one unit, because tests host it as one.
 /// </summary>
 internal sealed partial class ReachingTests
 {
@@ -24,8 +24,8 @@ internal sealed partial class ReachingTests
             .ToDictionary(file => file.Key, file => new SourceFile(file.Value));
     }
 
-    /// <summary>Full names of the test classes; null if the change can reach every test.</summary>
-    /// <param name="changed">Paths in the repository, also of files that are gone.</param>
+    /// <summary>Returns the full names of the affected test classes; null if all tests may be affected.</summary>
+    /// <param name="changed">The changed repository paths, including deleted files.</param>
     public IReadOnlyList<string>? Of(IReadOnlyCollection<string> changed)
     {
         if (changed.Any(path => BuildFile().IsMatch(path)))
@@ -57,13 +57,13 @@ internal sealed partial class ReachingTests
         return [.. reached.SelectMany(source => source.TestClasses).Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>Full names of the test classes that stand in some files.</summary>
+    /// <summary>Returns the full names of the test classes declared in the files.</summary>
     public IReadOnlyList<string> In(IEnumerable<string> paths) =>
         [.. paths.Where(_sources.ContainsKey).SelectMany(path => _sources[path].TestClasses)];
 
     private static bool IsOfTests(string path) => path.StartsWith("tests/", StringComparison.Ordinal);
 
-    // The changed ones and all that are built on them.
+    // Returns the changed libraries and all that depend on them.
     private HashSet<string> LibrariesOf(IEnumerable<string> changed)
     {
         var found = changed.Select(LibraryOf).OfType<Library>().Select(library => library.Name).ToHashSet();
@@ -83,7 +83,7 @@ internal sealed partial class ReachingTests
     private static bool IsOfLibrary(string path) =>
         path.StartsWith("services/", StringComparison.Ordinal) || path.StartsWith("shared/", StringComparison.Ordinal);
 
-    // What the build of everything reads, and projects whose sources are followed one by one.
+    // Matches global build files, and the project and lock files of projects that are traced file by file.
     [GeneratedRegex(@"^[^/]*\.(?:props|targets|json|sln|txt)$|^(?:tests|deploy)/.*(?:\.csproj|packages\.lock\.json)$")]
     private static partial Regex BuildFile();
 

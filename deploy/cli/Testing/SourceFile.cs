@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.Cli.Testing;
 
-/// <summary>What one C# source declares and names.</summary>
+/// <summary>The declarations and references of one C# source file.</summary>
 internal sealed partial class SourceFile
 {
     private readonly string _text;
@@ -25,21 +25,21 @@ internal sealed partial class SourceFile
             : [];
     }
 
-    /// <summary>Full names of the classes whose tests stand here.</summary>
+    /// <summary>The full names of the test classes in this file.</summary>
     public IReadOnlyList<string> TestClasses { get; }
 
-    /// <summary>Whether something of a namespace, or of one below it, is used here.</summary>
+    /// <summary>Returns whether the file uses a namespace or one nested in it.</summary>
     public bool Uses(string name) =>
         _namespaces.Any(used => IsIn(used, name));
 
-    /// <summary>Whether a type or an extension method of another source is used here.</summary>
+    /// <summary>Returns whether the file uses a type or extension method of another file.</summary>
     public bool Uses(SourceFile other) =>
         other._declared.Any(name => _words.Contains(name)
             && (IsIn(_namespace, other._namespace)
                 || Uses(other._namespace)
                 || _text.Contains($"{other._namespace.Split('.')[^1]}.{name}", StringComparison.Ordinal)));
 
-    /// <summary>Whether a file or folder of this name is read here: alone, in a path or as a resource.</summary>
+    /// <summary>Returns whether a string literal names a file or folder: alone, in a path or as a resource.</summary>
     public bool Quotes(string name) => _quoted.Contains(name);
 
     private static bool IsIn(string name, string outer) =>

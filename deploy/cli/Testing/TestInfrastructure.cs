@@ -3,14 +3,14 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Cli.Testing;
 
-/// <summary>The servers of the tests: those that all share, and those that a killed test run left behind.</summary>
+/// <summary>Manages the shared test servers and cleans up those left by a killed test run.</summary>
 internal static class TestInfrastructure
 {
     private const string Memory = "/dev/shm";
     private const long LeastRoom = 6L << 30;
 
     /// <summary>
-    /// Starts the shared servers. They, and those that tests start, use memory for a disk if there is room.
+    /// Starts the shared servers. All test servers keep their data in /dev/shm if it has enough space.
     /// </summary>
     public static async Task<InfrastructureAddresses> StartAsync(Action<string> report, CancellationToken cancellation)
     {
@@ -41,8 +41,8 @@ internal static class TestInfrastructure
         var instance = new InstanceDirectory(Repository.TestInstance);
         var infrastructure = new PrivateInfrastructure(instance, forTests: true);
 
-        // Their data is of no further use, and may take memory. Their logs are. Killed, PostgreSQL would leave memory
-        // of the system behind.
+        // Delete the data, which may occupy memory, but keep the logs. Stop PostgreSQL cleanly, because killing it
+        // would leak shared memory.
         await instance.Processes.KillAllAsync(except: PostgresServer.Name, cancellation);
         await infrastructure.StopAsync(report, cancellation);
         infrastructure.Purge();
@@ -53,7 +53,7 @@ internal static class TestInfrastructure
         }
     }
 
-    // What others send with is tested as they use it: in Node.js, and in a browser.
+    // Client libraries are tested in their real environments: Node.js and a browser.
     private static async Task InstallLibrariesAsync(Action<string> report, CancellationToken cancellation)
     {
         await DebianPackages.EnsureAsync([DebianPackages.Npm, DebianPackages.Chromium], report, cancellation);

@@ -2,26 +2,26 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Testing;
 
-/// <summary>Which tests a run is about.</summary>
-/// <param name="Filter">As of <c>dotnet test</c>; null for all.</param>
+/// <summary>Selects the tests of a run.</summary>
+/// <param name="Filter">A <c>dotnet test</c> filter; null for all.</param>
 /// <param name="Classes">Full names of the only classes to run; null for all.</param>
 internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Classes)
 {
-    // The longest tests have this trait. They are left to the run of all tests, unless they were edited.
+    // The longest tests have this trait. They run only in a full run or when they were edited.
     private const string NotLong = "Length!=Long";
 
-    // They read the repository itself, so that any change can reach them.
+    // These tests read the repository itself, so any change can affect them.
     private static readonly string[] _always = ["Ecom.UnitTests.Architecture.", "Ecom.UnitTests.Tidy."];
 
-    /// <summary>Those of the classes whose own file has changed.</summary>
+    /// <summary>The test classes whose own file has changed.</summary>
     public IReadOnlyList<string> Edited { get; init; } = [];
 
     /// <summary>Selects the slow whole-system tests instead of all the others.</summary>
     public bool IsSystem { get; init; }
 
-    /// <summary>The tests that can reach what differs from a commit.</summary>
+    /// <summary>Selects the tests affected by the changes since a commit.</summary>
     /// <param name="filter">Narrows the choice further.</param>
-    /// <param name="commit">By default the last one that the upstream branch has too, else the last one.</param>
+    /// <param name="commit">Defaults to the merge base with the upstream branch, or else HEAD.</param>
     /// <param name="cancellation">Ends the wait for Git.</param>
     public static async Task<TestSelection> OfChangesAsync(
         string? filter, string? commit, CancellationToken cancellation)
@@ -43,7 +43,7 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
         };
     }
 
-    /// <summary>Whether anything of a test project is to run.</summary>
+    /// <summary>Returns whether any test of a project is selected.</summary>
     public bool Has(string project) => Classes is null || NamesOf(project).Any();
 
     /// <summary>The filter for a run of one test project.</summary>

@@ -16,7 +16,7 @@ internal sealed record TestCounts(int Passed, int Failed)
 /// <summary>Reads the result files of <c>dotnet test</c>.</summary>
 internal static class TrxResults
 {
-    // A test that is skipped, aborted or never ran has not shown what it should: it counts as failed.
+    // Skipped, aborted and unexecuted tests count as failed.
     public static TestCounts Read(XDocument trx)
     {
         var counters = trx.Descendants().Single(element => element.Name.LocalName == "Counters");
@@ -27,13 +27,13 @@ internal static class TrxResults
     }
 
     /// <summary>The counts of one project's run.</summary>
-    /// <param name="path">Its result file; missing if the run broke off.</param>
-    /// <param name="exitCode">What <c>dotnet test</c> returned.</param>
+    /// <param name="path">The result file, which is missing if the run was aborted.</param>
+    /// <param name="exitCode">The exit code of <c>dotnet test</c>.</param>
     public static TestCounts Read(string path, int exitCode)
     {
         var counts = File.Exists(path) ? Read(XDocument.Load(path)) : new TestCounts(0, 0);
 
-        // A run that broke off says so by its exit code only; that must not look like success.
+        // An aborted run shows only in the exit code, and must not look like a success.
         return exitCode != 0 && counts.Failed == 0 ? counts with { Failed = 1 } : counts;
     }
 }

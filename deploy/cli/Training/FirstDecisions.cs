@@ -5,7 +5,7 @@ using Ecom.Cli.Demo;
 namespace Ecom.Cli.Training;
 
 /// <summary>
-/// Lets the deciding services finish what they make from models and history: lists, segments, rules, forecasts.
+/// Waits until the services have built their lists, segments, rules and forecasts from the models and history.
 /// </summary>
 internal sealed class FirstDecisions(SystemClient client)
 {
@@ -19,7 +19,7 @@ internal sealed class FirstDecisions(SystemClient client)
         "/v1/recommendations",
         answer => answer["model"]?["version"]);
 
-    // Null, which is no version, while customers wait for theirs.
+    // The version is null while customers are still waiting for a segment.
     private static readonly Served _segments = new(
         "segments",
         "segments",
@@ -27,14 +27,14 @@ internal sealed class FirstDecisions(SystemClient client)
         "/v1/segments",
         answer => answer["customersWaiting"]?.GetValue<long>() == 0 ? answer["modelVersion"] : null);
 
-    /// <exception cref="SetupException">Something is not there after five minutes; says what.</exception>
+    /// <exception cref="SetupException">A result is still missing after five minutes.</exception>
     public async Task PrepareAsync(Action<string> report, CancellationToken cancellation)
     {
         await client.PostAsync("forecasting", "/v1/forecast-runs", null, cancellation);
         await AwaitChampionAsync(_lists, report, cancellation);
         await AwaitChampionAsync(_segments, report, cancellation);
 
-        // Segments have rules of their own.
+        // Each segment has its own rules, so start this run after the segments.
         await client.PostAsync("profiling", "/v1/rule-runs", null, cancellation);
         await WaitAsync("forecasts", ForecastsFinishedAsync, report, cancellation);
         await WaitAsync("rules", RulesFinishedAsync, report, cancellation);

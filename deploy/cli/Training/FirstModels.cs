@@ -3,16 +3,16 @@ using Ecom.Cli.Demo;
 namespace Ecom.Cli.Training;
 
 /// <summary>
-/// Takes a shop from an imported history to decisions: trains the models that have no champion yet, and waits until the
-/// services have made their lists, segments and forecasts. Champions are retrained by training's own schedule.
+/// Trains the models that have no champion after an import, and waits until the services have built their lists,
+/// segments and forecasts. Existing champions are retrained by training's own schedule.
 /// </summary>
 internal sealed class FirstModels(SystemClient client)
 {
-    /// <summary>How long the backlog, and any rebuild that it waits for, may stand still.</summary>
+    /// <summary>How long the backlog, and any rebuild that it waits for, may make no progress.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
 
-    /// <returns>By trainer, why its model has no champion; null if it has one.</returns>
-    /// <exception cref="SetupException">A service does not answer, or makes no progress.</exception>
+    /// <returns>For each trainer, the reason why its model has no champion; null if it has one.</returns>
+    /// <exception cref="SetupException">A service does not respond or makes no progress.</exception>
     public async Task<IReadOnlyDictionary<string, string?>> TrainAsync(
         IReadOnlyList<(string Trainer, string Model)> wanted, Action<string> report, CancellationToken cancellation)
     {
@@ -38,7 +38,7 @@ internal sealed class FirstModels(SystemClient client)
         return reasons;
     }
 
-    // A large history may take hours; a service that is down takes for ever.
+    // A large history may take hours, so time out only when progress stops.
     private async Task DrainAsync(Action<string> report, CancellationToken cancellation)
     {
         using var standstill = CancellationTokenSource.CreateLinkedTokenSource(cancellation);

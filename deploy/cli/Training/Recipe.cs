@@ -6,10 +6,10 @@ namespace Ecom.Cli.Training;
 /// <param name="MustSucceed">False if a shop may have too little data for it.</param>
 internal sealed record Recipe(string Trainer, object? Options = null, bool MustSucceed = true)
 {
-    /// <summary>Options of the <see cref="Fallback"/>, which refuses those that only this trainer has.</summary>
+    /// <summary>The options of the <see cref="Fallback"/>, which rejects options specific to this trainer.</summary>
     public object? FallbackOptions { get; init; }
 
-    /// <summary>What is trained if this leaves the model without a champion; null if nothing.</summary>
+    /// <summary>The configuration to train if this one produces no champion; null for none.</summary>
     /// <remarks>With few frauds, trees may lose to their baseline, which is then the better model.</remarks>
     public Recipe? Fallback =>
         Trainer == "fraud-trees" ? new Recipe("fraud-logistic", FallbackOptions, MustSucceed: false) : null;

@@ -3,20 +3,20 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Training;
 
-/// <summary>Trains models through the life cycle and waits for each run's end.</summary>
+/// <summary>Starts training runs and waits for them to finish.</summary>
 internal sealed class TrainingRuns(SystemClient client, string reason)
 {
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
-    /// One run after another: each is measured against the champion that the one before may have become.
+    /// Runs the configurations in order, so that each is evaluated against any champion produced before it.
     /// </summary>
-    /// <returns>Why there is no version of a model that need not succeed; null if there is one.</returns>
-    /// <exception cref="SetupException">A run failed that must succeed; says why.</exception>
+    /// <returns>For each trainer that may fail, the reason why it produced no version; null if it did.</returns>
+    /// <exception cref="SetupException">A required run failed.</exception>
     public async Task<IReadOnlyDictionary<string, string?>> RunAsync(
         IReadOnlyList<Recipe> recipes, Action<string> report, CancellationToken cancellation)
     {
-        // All are queued before the first is done, so that no run waits until somebody looks for it.
+        // Queue all runs up front, so that none waits for the next poll.
         var runs = new List<string>();
         foreach (var recipe in recipes)
         {

@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>What an answer is about.</summary>
+/// <summary>The type of entity that a compared value belongs to.</summary>
 internal enum Subject
 {
     Customer,
@@ -12,7 +12,7 @@ internal enum Subject
     Device,
 }
 
-/// <summary>An answer that is not what the raw log says.</summary>
+/// <summary>A value on which a service and the raw log disagree.</summary>
 internal sealed record Difference
 {
     public required string Service { get; init; }
@@ -24,10 +24,10 @@ internal sealed record Difference
     /// <summary>The fact, for example "units sold in 30 days".</summary>
     public required string Fact { get; init; }
 
-    /// <summary>What the log says; null is that there is no such value.</summary>
+    /// <summary>The value computed from the log; null if there is none.</summary>
     public double? Log { get; init; }
 
-    /// <summary>What the service says; null if it says nothing.</summary>
+    /// <summary>The value reported by the service; null if there is none.</summary>
     public double? Answer { get; init; }
 
     public override string ToString() => string.Create(
@@ -37,7 +37,7 @@ internal sealed record Difference
     private static string Text(double? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "missing";
 }
 
-/// <summary>Collects what was compared.</summary>
+/// <summary>Counts comparisons and collects their differences.</summary>
 internal sealed class Comparison
 {
     private readonly ConcurrentQueue<Difference> _differences = new();
@@ -48,15 +48,16 @@ internal sealed class Comparison
     public IReadOnlyCollection<Difference> Differences => _differences;
 
     /// <summary>
-    /// Whether customers were erased: the log forgot their orders, and sales keep them, as nobody's.
+    /// Whether customers were erased. Their orders are removed from the log but remain in the sales figures
+    /// anonymously.
     /// </summary>
     public bool HasErased { get; init; }
 
-    /// <summary>Compares what a service says was sold of a product.</summary>
+    /// <summary>Compares a product's sales figure with the log.</summary>
     public void AddSales(string service, string product, string fact, double log, double? answer) =>
         Add(service, Subject.Product, product, fact, HasErased && answer > log ? answer : log, answer);
 
-    /// <summary>Compares an answer of one service about one thing.</summary>
+    /// <summary>Compares one value of a service with the log.</summary>
     public void Add(string service, Subject subject, string id, string fact, double? log, double? answer)
     {
         Interlocked.Increment(ref _compared);

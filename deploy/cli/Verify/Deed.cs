@@ -1,6 +1,6 @@
 namespace Ecom.Cli.Verify;
 
-/// <summary>What a deed is.</summary>
+/// <summary>The kind of an event in the log.</summary>
 internal enum DeedKind
 {
     View,
@@ -13,27 +13,27 @@ internal enum DeedKind
     Payment,
 }
 
-/// <summary>Something that somebody did, or that was done to something.</summary>
-/// <param name="Kind">What.</param>
+/// <summary>An event in the log, reduced to the fields needed for recounting.</summary>
+/// <param name="Kind">The kind of event.</param>
 /// <param name="AtMs">When, in milliseconds since 1970.</param>
 /// <param name="Amount">Minor units of the base currency; 0 where there is no price.</param>
-/// <param name="Order">Number of the order that it is, or that it is a refund of; null for everything else.</param>
+/// <param name="Order">The id of the order, or of the refunded order; null for other events.</param>
 internal readonly record struct Deed(DeedKind Kind, long AtMs, long Amount = 0, string? Order = null);
 
 /// <summary>A line of an order.</summary>
 /// <param name="AtMs">When it was placed.</param>
-/// <param name="Units">How many.</param>
-/// <param name="Revenue">Minor units of the base currency for all of them.</param>
+/// <param name="Units">The quantity.</param>
+/// <param name="Revenue">The line total in minor units of the base currency.</param>
 internal readonly record struct Sale(long AtMs, int Units, long Revenue);
 
-/// <summary>What was sold of a product, and what is left.</summary>
+/// <summary>The sales and stock of a product according to the log.</summary>
 internal sealed class ProductTruth
 {
     public List<Sale> Sales { get; } = [];
 
-    /// <summary>Null if the shop never said, or does not count it.</summary>
+    /// <summary>The stock; null if it was never reported or is not tracked.</summary>
     public int? Stock { get; set; }
 
-    /// <summary>Of the newest statement; null if the catalogue does not know the product.</summary>
+    /// <summary>The version of the newest update; null if the product is not in the catalogue.</summary>
     public long? Version { get; set; }
 }

@@ -3,10 +3,12 @@ using Npgsql;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>A payment, and whose counts it is in.</summary>
+/// <summary>A payment and the entities that it counts towards.</summary>
 internal sealed record CountedPayment(Deed Deed, string? Customer, string? Browser, string? Card, string? Device);
 
-/// <summary>Payments that only fraud counts: robots', and those that were assessed but never sent as events.</summary>
+/// <summary>
+/// The payments that only fraud counts: those of bots, and those that were assessed but never sent as events.
+/// </summary>
 internal sealed class FraudPayments
 {
     private readonly ShopTruth _truth;
@@ -24,7 +26,7 @@ internal sealed class FraudPayments
         _devices = all.ToLookup(one => one.Device, one => one.Deed);
     }
 
-    /// <summary>Takes robots' payments from the log, and those that it lacks from fraud's decisions.</summary>
+    /// <summary>Reads bot payments from the log, and payments missing from the log from fraud's decisions.</summary>
     public static async Task<FraudPayments> ReadAsync(
         InstanceDirectory instance, ShopTruth truth, CancellationToken cancellation)
     {
@@ -52,13 +54,13 @@ internal sealed class FraudPayments
         string? Text(int column) => row.IsDBNull(column) ? null : row.GetString(column);
     }
 
-    /// <summary>The deeds of a customer, with these payments.</summary>
+    /// <summary>Returns the events of a customer, including these payments.</summary>
     public IEnumerable<Deed> OfCustomer(string id) =>
         [.. _truth.Of(id), .. _customers[id], .. _truth.BrowsersOf(id).SelectMany(browser => _browsers[browser])];
 
-    /// <summary>The deeds of a card, with these payments.</summary>
+    /// <summary>Returns the events of a card, including these payments.</summary>
     public IEnumerable<Deed> OfCard(string id) => _truth.Cards[id].Concat(_cards[id]);
 
-    /// <summary>The deeds of a device, with these payments.</summary>
+    /// <summary>Returns the events of a device, including these payments.</summary>
     public IEnumerable<Deed> OfDevice(string id) => _truth.Devices[id].Concat(_devices[id]);
 }

@@ -2,7 +2,7 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>What profiles say of customers.</summary>
+/// <summary>Compares customer profiles with the log.</summary>
 internal sealed class ProfileFacts(SystemClient client, ShopTruth truth, Comparison comparison)
 {
     private const int RequestsAtOnce = 8;
@@ -30,7 +30,7 @@ internal sealed class ProfileFacts(SystemClient client, ShopTruth truth, Compari
                 visits.Length == 0 ? null : visits.Max(visit => visit.AtMs),
                 profile?["lastSeenAt"]?.GetValue<DateTimeOffset>().ToUnixTimeMilliseconds());
 
-            // Of whom nothing is known there is no profile.
+            // A customer without any data has no profile.
             void Compare(string fact, double log) => comparison.Add(
                 "profiling", Subject.Customer, id, fact, log, profile is null ? 0 : profile[fact]?.GetValue<double>());
         });

@@ -8,9 +8,11 @@ using Ecom.Contracts.Payments;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>Follows ingestion's log: the first call reads all of it, later ones what has come since.</summary>
+/// <summary>
+/// Reads ingestion's log incrementally: the first call reads all of it, and later calls read the new entries.
+/// </summary>
 /// <param name="client">The system.</param>
-/// <param name="truth">Called with every message.</param>
+/// <param name="truth">Receives every message.</param>
 internal sealed class RawLog(SystemClient client, ShopTruth truth)
 {
     private const int EventsAtOnce = 2_000;
@@ -20,7 +22,7 @@ internal sealed class RawLog(SystemClient client, ShopTruth truth)
     /// <summary>Events that were read so far.</summary>
     public long Events { get; private set; }
 
-    /// <exception cref="SetupException">Ingestion does not answer, or refuses.</exception>
+    /// <exception cref="SetupException">Ingestion does not respond or rejects the request.</exception>
     public async Task FollowAsync(Action<string> report, CancellationToken cancellation)
     {
         var reported = Events;

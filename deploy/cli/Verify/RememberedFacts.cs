@@ -3,7 +3,7 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>Counts in windows: what the feature store answers, and what fraud remembers.</summary>
+/// <summary>Compares the windowed counters of the feature store and fraud with the log.</summary>
 internal sealed class RememberedFacts(SystemClient client, ShopTruth truth, Comparison comparison, TimeProvider clock)
 {
     private const string FeatureStore = "feature-store";
@@ -120,7 +120,7 @@ internal sealed class RememberedFacts(SystemClient client, ShopTruth truth, Comp
     private static double? Number(JsonNode? value) =>
         value is JsonValue one && one.TryGetValue<double>(out var number) ? number : null;
 
-    /// <summary>A feature that counts deeds, or adds up their amounts.</summary>
+    /// <summary>A feature that counts events or sums their amounts.</summary>
     private sealed record Counter(string Name, int Days, DeedKind Kind, bool IsSum = false)
     {
         public string Feature => $"{Name}_{Days}d";
@@ -133,8 +133,9 @@ internal sealed class RememberedFacts(SystemClient client, ShopTruth truth, Comp
         }
 
         /// <summary>
-        /// A window starts with the whole tile in which it begins: an hour for a day, else a day, or in fraud thirty
-        /// days for a year. The rule is repeated here so that the check doesn't depend on what it checks.
+        /// Returns the start of the tile in which a window begins. Tiles are an hour for a one-day window and otherwise
+        /// a day, or thirty days for fraud's one-year window. The rule is repeated here to keep the check independent
+        /// of the services.
         /// </summary>
         public static long Start(int days, bool inMonths, DateTimeOffset now)
         {

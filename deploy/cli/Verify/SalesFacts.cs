@@ -4,12 +4,12 @@ using Npgsql;
 namespace Ecom.Cli.Verify;
 
 /// <summary>
-/// Sales and stock, by which forecasting and recommendation judge products: read where they keep them, since they
-/// answer only with what follows.
+/// Compares the sales and stock in forecasting and recommendation with the log. It reads their tables, because their
+/// APIs expose only derived values.
 /// </summary>
-/// <param name="instance">Whose services; each table is read with the rights of its own.</param>
-/// <param name="truth">What the log says.</param>
-/// <param name="comparison">Called with each value.</param>
+/// <param name="instance">The instance. Each table is read with the credentials of its service.</param>
+/// <param name="truth">The expected values from the log.</param>
+/// <param name="comparison">Receives each compared value.</param>
 /// <param name="clock">The time.</param>
 internal sealed class SalesFacts(
     InstanceDirectory instance, ShopTruth truth, Comparison comparison, TimeProvider clock)
@@ -64,7 +64,7 @@ internal sealed class SalesFacts(
         }
     }
 
-    /// <summary>Whether the log has forgotten somebody.</summary>
+    /// <summary>Returns whether any customer has been erased from the log.</summary>
     public static async Task<bool> HasErasedAsync(InstanceDirectory instance, CancellationToken cancellation)
     {
         await using var connection = new NpgsqlConnection(ConnectionStringOf(instance, "ingestion"));
@@ -96,7 +96,7 @@ internal sealed class SalesFacts(
         double? Number(int column) => reader.IsDBNull(column) ? null : reader.GetDouble(column);
     }
 
-    /// <summary>How a running service reaches its tables.</summary>
+    /// <summary>Returns the PostgreSQL connection string of a running service.</summary>
     internal static string ConnectionStringOf(InstanceDirectory instance, string service) =>
         instance.Processes.Find(service) is { } process
         && OwnProcesses.EnvironmentOf(process).TryGetValue("ConnectionStrings__Postgres", out var found)

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>Whom and what the services are asked about.</summary>
+/// <summary>The entities to verify.</summary>
 internal sealed record Selection
 {
     public required IReadOnlyList<string> Customers { get; init; }
@@ -13,7 +13,7 @@ internal sealed record Selection
 
     public required IReadOnlyList<string> Devices { get; init; }
 
-    /// <summary>So many of each kind, drawn at random; null is all.</summary>
+    /// <summary>Draws a random sample of each entity type, or selects all if the sample size is null.</summary>
     public static Selection Of(ShopTruth truth, int? sample)
     {
         return new Selection
@@ -37,7 +37,7 @@ internal sealed record Selection
         }
     }
 
-    /// <summary>What some differences are about.</summary>
+    /// <summary>Selects the entities that have differences.</summary>
     public static Selection Of(IReadOnlyCollection<Difference> differences)
     {
         return new Selection

@@ -7,8 +7,8 @@ using Ecom.Contracts.Payments;
 namespace Ecom.Cli.Verify;
 
 /// <summary>
-/// A recount of the raw log by its own plain rules: what every service must say. Robots count nothing; an anonymous
-/// event belongs to one customer at most. That rule is repeated here so that the check is independent of the services.
+/// Recounts the raw log to compute the values that every service must report. Bots are not counted, and an anonymous
+/// event belongs to at most one customer. That rule is repeated here to keep the check independent of the services.
 /// </summary>
 internal sealed class ShopTruth
 {
@@ -50,7 +50,7 @@ internal sealed class ShopTruth
     public IEnumerable<Deed> Of(string customer) =>
         _customers[customer].Concat(BrowsersOf(customer).SelectMany(id => _browsers.GetValueOrDefault(id, [])));
 
-    /// <summary>Whether a deed is no order that was cancelled, nor a refund of one.</summary>
+    /// <summary>Returns false for a cancelled order and its refunds.</summary>
     public bool Stands(Deed deed) => deed.Order is null || !_cancelled.Contains(deed.Order);
 
     public void Add(InteractionsRecorded message)

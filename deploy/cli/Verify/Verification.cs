@@ -3,25 +3,27 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Verify;
 
-/// <summary>What a verification came to.</summary>
+/// <summary>The result of a verification.</summary>
 /// <param name="Events">Events of the raw log.</param>
-/// <param name="Compared">Answers that were compared with it.</param>
-/// <param name="Differences">Answers that do not agree.</param>
+/// <param name="Compared">The number of values compared with the log.</param>
+/// <param name="Differences">The values that differ.</param>
 internal sealed record VerificationResult(
     long Events, long Compared, IReadOnlyCollection<Difference> Differences);
 
-/// <summary>Recounts the raw log, and compares what each service says of the same facts.</summary>
+/// <summary>Recounts the raw log and compares the results with each service.</summary>
 internal sealed class Verification(InstanceDirectory instance, TimeProvider clock)
 {
     private static readonly TimeSpan _pause = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long differences may take to vanish: whatever is under way arrives meanwhile.</summary>
+    /// <summary>How long to recheck differences, so that messages in flight can arrive.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <param name="sample">Most customers, products, cards and devices that are asked for; null is all.</param>
+    /// <param name="sample">
+    /// The maximum number of customers, products, cards and devices to check; null for all.
+    /// </param>
     /// <param name="report">Called with each step.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="SetupException">A service does not answer.</exception>
+    /// <param name="cancellation">Cancels the verification.</param>
+    /// <exception cref="SetupException">A service does not respond.</exception>
     public async Task<VerificationResult> RunAsync(
         int? sample, Action<string> report, CancellationToken cancellation)
     {
@@ -30,13 +32,13 @@ internal sealed class Verification(InstanceDirectory instance, TimeProvider cloc
         var log = new RawLog(client, truth);
         await log.FollowAsync(report, cancellation);
         var asked = Selection.Of(truth, sample);
-        report($"asking for {asked.Customers.Count:N0} customers, {asked.Products.Count:N0} products, "
+        report($"checking {asked.Customers.Count:N0} customers, {asked.Products.Count:N0} products, "
             + $"{asked.Cards.Count:N0} cards and {asked.Devices.Count:N0} devices");
         var first = await CompareAsync(client, truth, asked, cancellation);
         var left = first.Differences;
         for (var since = clock.GetTimestamp(); left.Count > 0 && clock.GetElapsedTime(since) < Patience;)
         {
-            report($"{left.Count:N0} differences: asking again");
+            report($"{left.Count:N0} differences: checking again");
             await Task.Delay(_pause, cancellation);
             await log.FollowAsync(_ => { }, cancellation);
             left = (await CompareAsync(client, truth, Selection.Of(left), cancellation)).Differences;

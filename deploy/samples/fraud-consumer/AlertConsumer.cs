@@ -10,16 +10,17 @@ namespace Ecom.Samples;
 /// docs/guides/fraud-consumer.md explains it.
 /// </summary>
 /// <param name="broker">amqp://user:password@host:port/vhost.</param>
-/// <param name="handle">What the team does with what is new.</param>
+/// <param name="handle">Handles each new alert or update.</param>
 internal sealed class AlertConsumer(Uri broker, Func<AlertMessage, CancellationToken, Task<Handling>> handle)
 {
     public const string Queue = "fraud-alerts";
     private const ushort UnderWay = 20;
 
-    // In place of your own table (alert id, version), written in the transaction of what you do with the alert.
+    // Replace this with your own table of alert ids and versions, written in the same transaction as your handling of
+    // the alert.
     private readonly Dictionary<Guid, int> _versions = [];
 
-    /// <summary>Consumes until it is cancelled. What is not acknowledged then comes again.</summary>
+    /// <summary>Consumes messages until cancelled. Unacknowledged messages are redelivered.</summary>
     public async Task RunAsync(CancellationToken cancellation)
     {
         var factory = new ConnectionFactory { Uri = broker, ClientProvidedName = "fraud team" };
@@ -43,7 +44,8 @@ internal sealed class AlertConsumer(Uri broker, Func<AlertMessage, CancellationT
                 await channel.BasicAckAsync(delivery.DeliveryTag, multiple: false, cancellation);
                 break;
             case Handling.TryAgain:
-                // Not basic.nack: newer brokers count no delivery for it, so the limit would never be reached.
+                // Do not use basic.nack: newer brokers do not count it as a delivery, so the limit would never be
+                // reached.
                 await channel.BasicRejectAsync(delivery.DeliveryTag, requeue: true, cancellation);
                 break;
             default:
@@ -59,7 +61,7 @@ internal sealed class AlertConsumer(Uri broker, Func<AlertMessage, CancellationT
             return Handling.Refused;
         }
 
-        // At least once: an alert and version that is known, or older than what is known, was handled before.
+        // Delivery is at least once, so skip versions that are not newer than the last one handled.
         if (_versions.TryGetValue(message.AlertId, out var known) && message.Version <= known)
         {
             return Handling.Done;
@@ -92,22 +94,22 @@ internal sealed class AlertConsumer(Uri broker, Func<AlertMessage, CancellationT
     }
 }
 
-/// <summary>Something that happened to an alert.</summary>
+/// <summary>An event about an alert.</summary>
 /// <param name="Type">FraudAlertRaised or FraudAlertUpdated.</param>
-/// <param name="AlertId">Which alert.</param>
+/// <param name="AlertId">The id of the alert.</param>
 /// <param name="Version">Rises by one with each change of the alert.</param>
-/// <param name="Body">All of it.</param>
+/// <param name="Body">The complete message.</param>
 internal sealed record AlertMessage(string Type, Guid AlertId, int Version, JsonElement Body);
 
-/// <summary>How the team's handling ended.</summary>
+/// <summary>The outcome of handling a message.</summary>
 internal enum Handling
 {
     /// <summary>Acknowledge it.</summary>
     Done,
 
-    /// <summary>Something is away: deliver it again, at most 20 times.</summary>
+    /// <summary>A dependency is unavailable. The message is redelivered, at most 20 times.</summary>
     TryAgain,
 
-    /// <summary>It can never be handled: to the dead letters.</summary>
+    /// <summary>The message can never be handled and is dead-lettered.</summary>
     Refused,
 }

@@ -1,16 +1,16 @@
 namespace Ecom.Console.Customers;
 
-/// <summary>What a segment is worth, minor units of the base currency.</summary>
+/// <summary>The value of a segment, in minor units of the base currency.</summary>
 internal sealed record SegmentWorth(string? Segment, int Customers, int Orders, long Spent);
 
-/// <summary>What a second order begins with.</summary>
+/// <summary>The report on which products in a first order lead to a second order.</summary>
 internal sealed record SecondOrders(int Customers, int Again, IReadOnlyList<FirstBought> Products);
 
-/// <summary>A product of first orders, and how many of its buyers ordered again.</summary>
+/// <summary>A product in first orders, with the share of its buyers who ordered again.</summary>
 internal sealed record FirstBought(
     string ProductId, string? Name, int Buyers, double Share, double OthersShare, bool IsCertain);
 
-/// <summary>Who a customer is, as profiling says. Money is in minor units of the base currency.</summary>
+/// <summary>A customer's profile from the profiling service. Amounts are in minor units of the base currency.</summary>
 internal sealed record CustomerFacts(
     string CustomerId,
     string? Country,
@@ -28,32 +28,34 @@ internal sealed record CustomerFacts(
     Lasting? Predictions = null,
     IReadOnlyList<Offer>? NextProducts = null);
 
-/// <summary>What a customer likes: shares by name, below 0 for dislike.</summary>
+/// <summary>A customer's interest shares by name. A negative share means dislike.</summary>
 internal sealed record LikedThings(
     IReadOnlyDictionary<string, double> Categories,
     IReadOnlyDictionary<string, double> Brands,
     string? PriceLevel,
     double? Discounts);
 
-/// <summary>What a customer brings within a year; null where it is not known.</summary>
+/// <summary>A customer's lifetime predictions for the next year. Unknown values are null.</summary>
 internal sealed record Lasting(double? ExpectedOrders, long? LifetimeValue, double? Active);
 
 /// <summary>A product to offer.</summary>
 internal sealed record Offer(string ProductId, string? Name, OfferReason Reason);
 
-/// <summary>Why it is offered.</summary>
+/// <summary>The reason for offering a product.</summary>
 internal sealed record OfferReason(string Text);
 
-/// <summary>Customers who have something in common. Money is in minor units of the base currency.</summary>
+/// <summary>
+/// A group of customers with the same attribute values. Amounts are in minor units of the base currency.
+/// </summary>
 internal sealed record CustomerGroup(
     IReadOnlyDictionary<string, string?> Group, int Customers, int Buyers, long Orders, long Spent);
 
-/// <summary>A customer by what is at risk. Money is in minor units of the base currency.</summary>
+/// <summary>A customer and the revenue at risk if they stop ordering, in minor units of the base currency.</summary>
 internal sealed record CustomerAtRisk(string CustomerId, double BuysWithin90Days, long AtRisk);
 
-/// <summary>What a customer will do.</summary>
+/// <summary>The purchase predictions for a customer.</summary>
 internal sealed record CustomerOutlook(
     double BuysWithin30Days, DateOnly? NextOrder, long ExpectedSpend, IReadOnlyList<OutlookReason> Reasons);
 
-/// <summary>Something that speaks for an order, or against it.</summary>
+/// <summary>A factor that makes an order more or less likely.</summary>
 internal sealed record OutlookReason(string What, string Makes);

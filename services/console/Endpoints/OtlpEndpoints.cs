@@ -11,7 +11,9 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Endpoints;
 
-/// <summary>What services export: OTLP over HTTP, binary protobuf, plain or gzip, with a key.</summary>
+/// <summary>
+/// The endpoints that receive telemetry: OTLP over HTTP in binary protobuf, optionally gzipped, with an API key.
+/// </summary>
 internal static class OtlpEndpoints
 {
     private const string MediaType = "application/x-protobuf";
@@ -41,7 +43,7 @@ internal static class OtlpEndpoints
             .WithSummary("Accepts metrics and drops them: Prometheus reads them from each service's /metrics.");
     }
 
-    /// <summary>True for requests of exporters: tracing them would make telemetry of telemetry without end.</summary>
+    /// <summary>Returns whether a request is a telemetry export. Tracing these would create an endless loop.</summary>
     public static bool IsExport(HttpRequest request) =>
         HttpMethods.IsPost(request.Method)
         && request.Path.Value is "/v1/traces" or "/v1/logs" or "/v1/metrics";
@@ -95,7 +97,7 @@ internal static class OtlpEndpoints
         var encoding = request.Headers.ContentEncoding.ToString();
         if (encoding is not ("" or "identity" or "gzip"))
         {
-            return (null, Problem(StatusCodes.Status415UnsupportedMediaType, "Send it plain or as gzip."));
+            return (null, Problem(StatusCodes.Status415UnsupportedMediaType, "Send it uncompressed or as gzip."));
         }
 
         if (request.ContentLength > maxBytes)
@@ -119,7 +121,7 @@ internal static class OtlpEndpoints
         }
     }
 
-    // A few compressed bytes may become gigabytes: what counts is the decompressed size.
+    // A few compressed bytes can expand to gigabytes, so the limit applies to the decompressed size.
     private static async Task<bool> CopyAsync(
         Stream from, MemoryStream to, int maxBytes, CancellationToken cancellation)
     {

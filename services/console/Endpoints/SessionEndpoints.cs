@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Console.Endpoints;
 
-/// <summary>Targets of the console's own forms. Each needs the antiforgery token of its page.</summary>
+/// <summary>The endpoints that the console's forms post to. Each requires its page's antiforgery token.</summary>
 internal static class SessionEndpoints
 {
     public static void MapSessions(this IEndpointRouteBuilder app)
@@ -56,7 +56,7 @@ internal static class SessionEndpoints
         return TypedResults.LocalRedirect($"/login{query}");
     }
 
-    // Only to a page of the console: not "//host", "/\host" or any address with a scheme.
+    // Allow only redirects within the console: not "//host", "/\host" or a URL with a scheme.
     private static string LocalPath(string? returnUrl) =>
         returnUrl is ['/', not ('/' or '\\'), ..] && !returnUrl.Any(char.IsControl) ? returnUrl : "/";
 }

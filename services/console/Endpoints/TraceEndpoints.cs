@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Console.Endpoints;
 
-/// <summary>What tests and the command line ask: traces as JSON.</summary>
+/// <summary>The endpoints that return traces as JSON, for tests and the command line.</summary>
 internal static class TraceEndpoints
 {
     public static void MapTraces(this IEndpointRouteBuilder app)

@@ -8,10 +8,10 @@ internal sealed record TraceResponse
 {
     public required string TraceId { get; init; }
 
-    /// <summary>In the order of their starts; at most 5,000.</summary>
+    /// <summary>The spans ordered by start time, at most 5,000.</summary>
     public required IReadOnlyList<SpanResponse> Spans { get; init; }
 
-    /// <summary>Spans of other traces that link here or are linked from here; at most 200.</summary>
+    /// <summary>The spans of other traces that link to this trace or are linked from it, at most 200.</summary>
     public required IReadOnlyList<SpanResponse> Linked { get; init; }
 
     public required IReadOnlyList<LogResponse> Logs { get; init; }
@@ -31,7 +31,7 @@ internal sealed record SpanResponse
 
     public required string Name { get; init; }
 
-    /// <summary>internal, server, client, producer, consumer or unspecified.</summary>
+    /// <summary>One of internal, server, client, producer, consumer or unspecified.</summary>
     public required string Kind { get; init; }
 
     public required DateTimeOffset StartedAt { get; init; }
@@ -39,7 +39,7 @@ internal sealed record SpanResponse
     /// <summary>The duration in milliseconds.</summary>
     public required double DurationMs { get; init; }
 
-    /// <summary>unset, ok or error.</summary>
+    /// <summary>One of unset, ok or error.</summary>
     public required string Status { get; init; }
 
     public required string? StatusMessage { get; init; }
@@ -47,10 +47,10 @@ internal sealed record SpanResponse
     /// <summary>The span's OpenTelemetry attributes by name.</summary>
     public required JsonElement Attributes { get; init; }
 
-    /// <summary>Array of {at, name, attributes}.</summary>
+    /// <summary>The span's events, as an array of {at, name, attributes}.</summary>
     public required JsonElement Events { get; init; }
 
-    /// <summary>Array of {traceId, spanId}.</summary>
+    /// <summary>The span's links, as an array of {traceId, spanId}.</summary>
     public required JsonElement Links { get; init; }
 
     public static SpanResponse Of(SpanRecord span) => new()
@@ -78,7 +78,7 @@ internal sealed record LogResponse
 
     public required string Service { get; init; }
 
-    /// <summary>OTLP's number: from 13 warning, from 17 error, from 21 fatal.</summary>
+    /// <summary>The OTLP severity number: 13 and above is a warning, 17 an error, and 21 fatal.</summary>
     public required int Severity { get; init; }
 
     public required DateTimeOffset LoggedAt { get; init; }
@@ -111,10 +111,10 @@ internal sealed record TraceSummaryResponse
 {
     public required string TraceId { get; init; }
 
-    /// <summary>True when only a link of a fitting span leads here.</summary>
+    /// <summary>True if the trace was found only through a link from a matching span.</summary>
     public required bool ByLink { get; init; }
 
-    /// <summary>Name of the root span, or of the earliest one kept.</summary>
+    /// <summary>The name of the root span, or of the earliest stored span if the root is missing.</summary>
     public required string Name { get; init; }
 
     /// <summary>The service of the root span.</summary>

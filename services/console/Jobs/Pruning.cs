@@ -4,13 +4,17 @@ using OpenTelemetry;
 
 namespace Ecom.Console.Jobs;
 
-/// <summary>Drops telemetry older than the retention, at start and every hour. Two replicas may both do it.</summary>
+/// <summary>
+/// Deletes telemetry older than the retention period, at startup and every hour. It is safe to run on several replicas.
+/// </summary>
 internal sealed partial class Pruning(
     SpanStore store, IOptions<ConsoleOptions> options, TimeProvider clock, ILogger<Pruning> logger) : BackgroundService
 {
     private static readonly TimeSpan _interval = TimeSpan.FromHours(1);
 
-    /// <summary>The first UTC day that is kept: with 3 days of retention, today and three days before.</summary>
+    /// <summary>
+    /// Returns the first UTC day that is retained. With 3 days of retention, that is three days before today.
+    /// </summary>
     public static DateOnly OldestKept(TimeProvider clock, ConsoleOptions options) =>
         DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime).AddDays(-options.RetentionDays);
 

@@ -8,8 +8,8 @@ using OpenTelemetry;
 namespace Ecom.Console.Jobs;
 
 /// <summary>
-/// Takes decoded telemetry from the receiver and writes it in batches. The queues are bounded: with the database away,
-/// further ones are dropped and counted, and the services that export never wait.
+/// Writes decoded telemetry to the database in batches. The queues are bounded: while the database is unavailable,
+/// further items are dropped and counted, so the exporting services never wait.
 /// </summary>
 internal sealed partial class TelemetryWriter(
     SpanStore store, IOptions<ConsoleOptions> options, TimeProvider clock, ILogger<TelemetryWriter> logger)
@@ -25,7 +25,9 @@ internal sealed partial class TelemetryWriter(
         new BoundedChannelOptions(options.Value.QueueLength) { SingleReader = true });
 
     /// <summary>Queues spans for writing, without waiting.</summary>
-    /// <returns>How many were dropped: too old to be kept, dated in the future, or no room.</returns>
+    /// <returns>
+    /// The number of spans dropped because they were too old, were dated in the future, or did not fit in the queue.
+    /// </returns>
     public int Enqueue(IReadOnlyList<SpanRecord> spans)
     {
         var now = clock.GetUtcNow();
@@ -57,8 +59,8 @@ internal sealed partial class TelemetryWriter(
         return tooOld + inFuture + noRoom;
     }
 
-    /// <summary>Queues log lines for writing, without waiting.</summary>
-    /// <returns>How many were dropped for lack of space.</returns>
+    /// <summary>Queues log records for writing, without waiting.</summary>
+    /// <returns>The number of records dropped because the queue was full.</returns>
     public int Enqueue(IReadOnlyList<LogRecord> logs)
     {
         var dropped = logs.Count(log => !_logs.Writer.TryWrite(log));
@@ -72,7 +74,7 @@ internal sealed partial class TelemetryWriter(
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // Spans of these statements would come back as telemetry to be written, for ever.
+        // Spans for these statements would come back as more telemetry to write, endlessly.
         using var untraced = SuppressInstrumentationScope.Begin();
         return Task.WhenAll(
             DrainAsync(_spans.Reader, WriteSpansAsync, stoppingToken),
@@ -112,7 +114,7 @@ internal sealed partial class TelemetryWriter(
         }
     }
 
-    // A batch that the database refuses would stop all others: only an absent database is waited for.
+    // Retry only if the database is unavailable. A batch that it rejects would otherwise block all later ones.
     private async Task RecoverAsync<T>(Exception error, List<T> batch, CancellationToken stopping)
     {
         if (error is NpgsqlException { IsTransient: true })

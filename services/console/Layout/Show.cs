@@ -3,7 +3,9 @@ using Ecom.ServiceDefaults;
 
 namespace Ecom.Console.Layout;
 
-/// <summary>How numbers and times are written on the pages: UTC, decimal point, thin groups of three.</summary>
+/// <summary>
+/// Formats numbers and times for the pages: UTC, a decimal point, and thin spaces between groups of three digits.
+/// </summary>
 internal static class Show
 {
     private static readonly NumberFormatInfo _grouped = new() { NumberGroupSeparator = "\u2009" };
@@ -17,8 +19,8 @@ internal static class Show
         _ => perSecond.Value.ToString("N0", _grouped),
     };
 
-    /// <summary>An amount with its currency: "1 200 GBP", "4.50 GBP".</summary>
-    /// <param name="minor">Minor units of the shop's currency.</param>
+    /// <summary>Formats an amount with its currency, such as "1 200 GBP" or "4.50 GBP".</summary>
+    /// <param name="minor">The amount in minor units of the shop's currency.</param>
     /// <param name="shop">The shop.</param>
     public static string Money(long minor, Shop shop)
     {
@@ -27,7 +29,7 @@ internal static class Show
         return $"{amount.ToString($"N{digits}", _grouped)} {shop.BaseCurrency}";
     }
 
-    /// <summary>A fraction as whole percent.</summary>
+    /// <summary>Formats a fraction as a percentage without decimals.</summary>
     public static string Percent(double? share) =>
         share is { } known ? Invariant($"{100 * known:0}\u2009%") : "–";
 
@@ -47,11 +49,11 @@ internal static class Show
     public static string DateAndTime(DateTimeOffset at) =>
         at.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss.fff", CultureInfo.InvariantCulture);
 
-    /// <summary>"ecom-feature-store" → "feature-store": the prefix is the same for all of ours.</summary>
+    /// <summary>Removes the common prefix from a service name: "ecom-feature-store" becomes "feature-store".</summary>
     public static string Service(string name) =>
         name.StartsWith("ecom-", StringComparison.Ordinal) ? name["ecom-".Length..] : name;
 
-    /// <summary>A number as SVG writes it.</summary>
+    /// <summary>Formats a number for SVG.</summary>
     public static string Svg(double value) => value.ToString("0.##", CultureInfo.InvariantCulture);
 
     private static string Invariant(FormattableString text) => FormattableString.Invariant(text);

@@ -1,15 +1,17 @@
 namespace Ecom.Console.Layout;
 
-/// <summary>Light, dark, or as the system says, kept in a cookie so that pages arrive in the right colours.</summary>
+/// <summary>
+/// The colour theme (light, dark or the system's), stored in a cookie so that pages are rendered in the right colours.
+/// </summary>
 internal static class Theme
 {
     private const string Cookie = "ecom-theme";
 
-    /// <summary>"light", "dark", or "auto".</summary>
+    /// <summary>Returns the current theme: "light", "dark" or "auto".</summary>
     public static string Of(HttpContext? context) =>
         context?.Request.Cookies[Cookie] is "light" or "dark" ? context.Request.Cookies[Cookie]! : "auto";
 
-    /// <summary>The theme that the toggle leads to.</summary>
+    /// <summary>Returns the theme that the toggle switches to.</summary>
     public static string After(string theme) => theme switch
     {
         "auto" => "light",

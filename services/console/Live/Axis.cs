@@ -3,12 +3,14 @@ using Ecom.Console.Layout;
 
 namespace Ecom.Console.Live;
 
-/// <summary>Geometry of the rate chart.</summary>
+/// <summary>Computes the geometry of the rate chart.</summary>
 internal static class Axis
 {
     private static readonly int[] _steps = [1, 2, 5, 10];
 
-    /// <summary>The next of 1, 2, 5 times a power of ten at or above the largest value; at least 1.</summary>
+    /// <summary>
+    /// Returns the smallest of 1, 2 or 5 times a power of ten that is not below the largest value, and at least 1.
+    /// </summary>
     public static double Top(double largest)
     {
         if (largest <= 1)
@@ -20,13 +22,17 @@ internal static class Axis
         return _steps.Select(step => step * power).First(top => top >= largest);
     }
 
-    /// <summary>An SVG path through the values, the newest at the right; interrupted where a value is null.</summary>
-    /// <param name="values">Oldest first.</param>
-    /// <param name="capacity">Values that fill the width, at least 2.</param>
-    /// <param name="top">The value at the upper edge, above 0.</param>
-    /// <param name="width">Width of the plot.</param>
-    /// <param name="height">Height of the plot.</param>
-    /// <param name="closed">Down to the lower edge at both ends, to be filled.</param>
+    /// <summary>
+    /// Returns an SVG path through the values, with the newest on the right and gaps for null values.
+    /// </summary>
+    /// <param name="values">The values, oldest first.</param>
+    /// <param name="capacity">The number of values that fill the width, at least 2.</param>
+    /// <param name="top">The value at the top edge, greater than 0.</param>
+    /// <param name="width">The width of the plot.</param>
+    /// <param name="height">The height of the plot.</param>
+    /// <param name="closed">
+    /// Whether to extend the path to the bottom edge at both ends, so that it can be filled.
+    /// </param>
     public static string Path(
         IReadOnlyList<double?> values, int capacity, double top, double width, double height, bool closed)
     {

@@ -3,23 +3,29 @@ using OpenTelemetry;
 
 namespace Ecom.Console.Live;
 
-/// <summary>Looks at all sources at an interval and keeps the last look and the rates of the last minutes.</summary>
-/// <remarks>While no page is open it reads only the totals for the rates: the rest wakes every service.</remarks>
+/// <summary>
+/// Polls all sources at an interval, and holds the latest snapshot and the rates of the last few minutes.
+/// </summary>
+/// <remarks>
+/// While no page is open it reads only the totals for the rates, because a full poll wakes every service.
+/// </remarks>
 internal sealed partial class LiveFeed(
     IServiceScopeFactory scopes, IOptions<ConsoleOptions> options, TimeProvider clock, ILogger<LiveFeed> logger)
     : BackgroundService
 {
-    /// <summary>Samples kept: five minutes at the default interval.</summary>
+    /// <summary>The number of samples retained, which is five minutes at the default interval.</summary>
     public const int HistoryLength = 150;
 
     private readonly Queue<RateSample> _history = new();
     private (DateTimeOffset At, IngestionTotals Totals)? _before;
     private LiveSnapshot _rates = LiveSnapshot.Empty;
 
-    /// <summary>The last look.</summary>
+    /// <summary>The latest snapshot.</summary>
     public LiveSnapshot Current { get; private set; } = LiveSnapshot.Empty;
 
-    /// <summary>Raised after each look, on the feed's own thread; whoever listens is watching.</summary>
+    /// <summary>
+    /// Raised on the feed's own thread after each poll. Having a subscriber means that a page is open.
+    /// </summary>
     public event Action? Changed;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -46,7 +52,7 @@ internal sealed partial class LiveFeed(
         }
     }
 
-    /// <summary>The last look; a new one if nobody was watching.</summary>
+    /// <summary>Returns the latest snapshot, polling first if no page was open.</summary>
     public async Task<LiveSnapshot> OpenAsync(CancellationToken cancellation)
     {
         if (Changed is null && !(clock.GetUtcNow() - Current.TakenAt < options.Value.PollInterval))
@@ -103,7 +109,7 @@ internal sealed partial class LiveFeed(
         _before = totals is null ? null : (now, totals);
     }
 
-    // A counter that went back belongs to a process that was started again.
+    // A counter that decreased belongs to a restarted process.
     private static double? Rate(long? now, long? before, double seconds) =>
         now is null || before is null || now < before || seconds <= 0 ? null : (now - before) / seconds;
 

@@ -1,6 +1,8 @@
 namespace Ecom.Console.Live;
 
-/// <summary>What the Live page shows: one look at all sources. Null parts are of sources that did not answer.</summary>
+/// <summary>
+/// The data of the Live page, from one poll of all sources. A part is null if its source did not respond.
+/// </summary>
 internal sealed record LiveSnapshot
 {
     public static LiveSnapshot Empty { get; } = new()
@@ -10,28 +12,28 @@ internal sealed record LiveSnapshot
         History = [],
     };
 
-    /// <summary>Null before the first look.</summary>
+    /// <summary>Null before the first poll.</summary>
     public required DateTimeOffset? TakenAt { get; init; }
 
-    /// <summary>Every service of the system, in the order of the flow.</summary>
+    /// <summary>All services, in the order of the data flow.</summary>
     public required IReadOnlyList<ServiceState> Services { get; init; }
 
-    /// <summary>Rates of the last minutes, oldest first.</summary>
+    /// <summary>The rates of the last few minutes, oldest first.</summary>
     public required IReadOnlyList<RateSample> History { get; init; }
 
     public IngestionTotals? Totals { get; init; }
 
-    /// <summary>Newest first.</summary>
+    /// <summary>The latest events, newest first.</summary>
     public IReadOnlyList<RecentEvent>? Recent { get; init; }
 
-    /// <summary>Most frequent first.</summary>
+    /// <summary>The reasons for rejected events, most frequent first.</summary>
     public IReadOnlyList<RejectReason>? Rejects { get; init; }
 }
 
-/// <summary>Readiness of one service, as its <c>/health/ready</c> says.</summary>
+/// <summary>The readiness of one service, as reported by its <c>/health/ready</c> endpoint.</summary>
 internal sealed record ServiceState
 {
-    /// <summary>Kebab case, for example "feature-store".</summary>
+    /// <summary>The service name in kebab case, such as "feature-store".</summary>
     public required string Name { get; init; }
 
     public required Readiness Readiness { get; init; }
@@ -40,7 +42,7 @@ internal sealed record ServiceState
 
     public required IReadOnlyList<QueueState> Queues { get; init; }
 
-    /// <summary>Null for a service without outbox.</summary>
+    /// <summary>Null for a service without an outbox.</summary>
     public OutboxState? Outbox { get; init; }
 
     public double? AnswerMs { get; init; }
@@ -48,13 +50,13 @@ internal sealed record ServiceState
 
 internal enum Readiness
 {
-    /// <summary>Its address is not in the configuration.</summary>
+    /// <summary>The service's address is not configured.</summary>
     Unknown,
 
-    /// <summary>It does not answer.</summary>
+    /// <summary>The service does not respond.</summary>
     Away,
 
-    /// <summary>It answers, and says what it lacks.</summary>
+    /// <summary>The service responds but reports that it is not ready.</summary>
     Unready,
 
     Ready,
@@ -76,13 +78,13 @@ internal sealed record QueueState
 
     public required string Name { get; init; }
 
-    /// <summary>Messages that wait or are being worked on.</summary>
+    /// <summary>The number of messages that are waiting or being processed.</summary>
     public required long Messages { get; init; }
 
-    /// <summary>Null for a queue in which messages only wait to be tried again.</summary>
+    /// <summary>The number of consumers, or null for a queue in which messages only wait to be retried.</summary>
     public required long? Consumers { get; init; }
 
-    /// <summary>Messages of the queue that failed for good and wait for a person.</summary>
+    /// <summary>The number of messages that failed permanently and are parked for an operator.</summary>
     public required long Errors { get; init; }
 }
 
@@ -93,7 +95,7 @@ internal sealed record OutboxState
     public required double OldestSeconds { get; init; }
 }
 
-/// <summary>Counts since the system was set up.</summary>
+/// <summary>The ingestion totals since the system was set up.</summary>
 internal sealed record IngestionTotals
 {
     public required long Accepted { get; init; }
@@ -102,22 +104,24 @@ internal sealed record IngestionTotals
 
     public required long Rejected { get; init; }
 
-    /// <summary>Messages that ingestion published since it started; null where its metrics cannot be read.</summary>
+    /// <summary>
+    /// The number of messages that ingestion has published since it started. Null if its metrics cannot be read.
+    /// </summary>
     public long? Published { get; init; }
 }
 
-/// <summary>Events accepted and messages published in a second, averaged since the sample before.</summary>
+/// <summary>The events accepted and messages published per second, averaged since the previous sample.</summary>
 internal sealed record RateSample
 {
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>Null where ingestion did not answer.</summary>
+    /// <summary>Null if ingestion did not respond.</summary>
     public double? EventsIn { get; init; }
 
     public double? MessagesOut { get; init; }
 }
 
-/// <summary>One event as ingestion shows it, with personal data masked.</summary>
+/// <summary>An event as reported by ingestion, with personal data masked.</summary>
 internal sealed record RecentEvent
 {
     public required DateTimeOffset ReceivedAt { get; init; }
@@ -126,10 +130,10 @@ internal sealed record RecentEvent
 
     public required string Kind { get; init; }
 
-    /// <summary>What it is about: a product, an order, a payment.</summary>
+    /// <summary>The product, order or payment that the event refers to.</summary>
     public string? Subject { get; init; }
 
-    /// <summary>Masked.</summary>
+    /// <summary>The masked customer or anonymous id.</summary>
     public string? Customer { get; init; }
 
     public string? Client { get; init; }

@@ -5,10 +5,13 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Live;
 
-/// <summary>Asks the services, each for two seconds at most; one that is away costs only its own part.</summary>
+/// <summary>
+/// Queries the services with a timeout of two seconds each. An unavailable service affects only its own part of the
+/// page.
+/// </summary>
 /// <remarks>
-/// The services are asked one shortly after the other: their checks of readiness at the same moment would hold up a
-/// small machine, and with it the payments and pages that are under way.
+/// The requests are staggered, because simultaneous readiness checks would stall a small machine and delay the payments
+/// and pages in flight.
 /// </remarks>
 internal sealed class LiveSources(
     HttpClient http, IConfiguration configuration, IOptions<ApiKeyOptions> keys, IOptions<ConsoleOptions> options)
@@ -25,7 +28,7 @@ internal sealed class LiveSources(
         ("console", "Services:Console"),
     ];
 
-    /// <summary>Readiness of every service, in the order of the flow.</summary>
+    /// <summary>Returns the readiness of every service, in the order of the data flow.</summary>
     public Task<ServiceState[]> ReadServicesAsync(CancellationToken cancellation)
     {
         var apart = options.Value.PollInterval / 2 / _services.Length;
@@ -36,7 +39,7 @@ internal sealed class LiveSources(
         }));
     }
 
-    /// <summary>Ingestion's counts; null if it does not answer.</summary>
+    /// <summary>Returns the ingestion totals, or null if ingestion does not respond.</summary>
     public async Task<IngestionTotals?> ReadTotalsAsync(CancellationToken cancellation)
     {
         var summary = ReadIngestionAsync("v1/summary", Readings.Totals, cancellation);
@@ -46,11 +49,11 @@ internal sealed class LiveSources(
         return totals is null ? null : totals with { Published = published };
     }
 
-    /// <summary>Ingestion's newest events; null if it does not answer.</summary>
+    /// <summary>Returns the latest events, or null if ingestion does not respond.</summary>
     public Task<IReadOnlyList<RecentEvent>?> ReadRecentAsync(CancellationToken cancellation) =>
         ReadIngestionAsync("v1/events/recent?limit=20", Readings.Recent, cancellation);
 
-    /// <summary>Ingestion's counts of rejected events by reason; null if it does not answer.</summary>
+    /// <summary>Returns the counts of rejected events by reason, or null if ingestion does not respond.</summary>
     public Task<IReadOnlyList<RejectReason>?> ReadRejectsAsync(CancellationToken cancellation) =>
         ReadIngestionAsync("v1/rejected/summary", Readings.Rejects, cancellation);
 
@@ -79,7 +82,8 @@ internal sealed class LiveSources(
             ? read(json)
             : null;
 
-    // An unready service says 503 and why: only answers of another kind are useless.
+    // A service that is not ready responds with 503 and the reason, so that body is used. Other error responses are
+    // ignored.
     private async Task<string?> ReadTextAsync(string setting, string path, CancellationToken cancellation)
     {
         if (configuration[setting] is not { } address)
@@ -104,7 +108,7 @@ internal sealed class LiveSources(
         }
     }
 
-    // The service asked must not start a trace for every look.
+    // An unsampled parent keeps the service from recording a trace for every poll.
     private static string Unsampled() =>
         $"00-{ActivityTraceId.CreateRandom()}-{ActivitySpanId.CreateRandom()}-00";
 

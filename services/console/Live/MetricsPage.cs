@@ -2,13 +2,13 @@ using System.Globalization;
 
 namespace Ecom.Console.Live;
 
-/// <summary>Reads a service's metrics in the text format of Prometheus.</summary>
+/// <summary>Parses a service's metrics in the Prometheus text format.</summary>
 internal static class MetricsPage
 {
     private const string PublishedMetric = "ecom_outbox_published";
 
     /// <summary>Finds the counter of published messages in a Prometheus page.</summary>
-    /// <returns>Null if it is not there: nothing was published yet.</returns>
+    /// <returns>Null if the counter is absent because nothing has been published yet.</returns>
     public static long? Published(string metrics)
     {
         double? sum = null;

@@ -3,7 +3,7 @@ using Ecom.Console.Traces;
 
 namespace Ecom.Console.Live;
 
-/// <summary>Reads the answers of other services. Missing or new parts are not an error.</summary>
+/// <summary>Parses the responses of other services. Missing or unknown fields are not errors.</summary>
 internal static class Readings
 {
     private static readonly JsonElement _nothing = JsonElement.Parse("[]");
@@ -69,8 +69,8 @@ internal static class Readings
             })
             .OrderByDescending(reason => reason.Count)];
 
-    /// <summary>Leaves enough of an id to tell two apart, not enough to name somebody.</summary>
-    /// <remarks>Ingestion masks already; this page does not rest on it.</remarks>
+    /// <summary>Masks an id, leaving enough to distinguish two ids but not to identify a person.</summary>
+    /// <remarks>Ingestion already masks ids, but this page does not rely on that.</remarks>
     public static string? Masked(string? id) => string.IsNullOrEmpty(id) ? null : $"{id[..Math.Min(2, id.Length)]}***";
 
     private static IEnumerable<QueueState> Queues(string service, JsonElement check)

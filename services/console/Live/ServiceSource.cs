@@ -5,17 +5,17 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Live;
 
-/// <summary>Asks services for the pages of planners and marketing, with the console's own key.</summary>
+/// <summary>Queries other services for the planning and marketing pages, using the console's own API key.</summary>
 internal sealed class ServiceSource(HttpClient http, IConfiguration configuration, IOptions<ApiKeyOptions> keys)
 {
     private readonly List<string> _unanswered = [];
 
-    /// <summary>What a service did not give although it may have it: too late, or with an error.</summary>
+    /// <summary>The paths whose requests timed out or failed.</summary>
     public IReadOnlyList<string> Unanswered => _unanswered;
 
-    /// <param name="path">Name of the service, then the path that it is asked for.</param>
-    /// <param name="cancellation">Stops waiting.</param>
-    /// <returns>Null if the service does not answer, or knows nothing of it.</returns>
+    /// <param name="path">The service name, followed by the request path.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    /// <returns>Null if the service does not respond or the resource does not exist.</returns>
     public async Task<T?> ReadAsync<T>(string path, CancellationToken cancellation)
         where T : class =>
         await ReadTextAsync(path, cancellation) is { } text

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Ecom.Console.Otlp;
 
 /// <summary>
-/// Keeps personal data out of stored telemetry. Customer ids are the shop's pseudonyms and stay: a trace is found by
-/// them.
+/// Keeps personal data out of stored telemetry. Customer ids are retained, because they are the shop's pseudonyms and
+/// are used to find traces.
 /// </summary>
 internal static class Masking
 {
@@ -26,15 +26,15 @@ internal static class Masking
         "http.user_agent",
     };
 
-    /// <summary>True if a value under this name is never stored.</summary>
+    /// <summary>Returns whether an attribute is personal data, whose value is never stored.</summary>
     public static bool IsPersonal(string attribute) =>
         _personal.Contains(attribute) || attribute.StartsWith("http.request.header.", StringComparison.Ordinal);
 
-    // Linear in the text whatever it holds: a limit on time would fail whole exports on a busy machine.
+    // NonBacktracking runs in linear time for any input. A timeout would fail entire exports on a busy machine.
     private static readonly Regex _emailAddress = new(
         @"[\w.+%-]+@[\w-]+(\.[\w-]+)+", RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
 
-    /// <summary>Replaces e-mail addresses, whatever the attribute's name.</summary>
+    /// <summary>Masks e-mail addresses, regardless of the attribute name.</summary>
     public static string Mask(string text) =>
         text.Contains('@', StringComparison.Ordinal) ? _emailAddress.Replace(text, Masked) : text;
 }

@@ -9,7 +9,9 @@ using SpanStatus = Ecom.Console.Traces.SpanStatus;
 
 namespace Ecom.Console.Otlp;
 
-/// <summary>Turns OTLP messages into rows: bounded in size, personal data masked, free of NUL.</summary>
+/// <summary>
+/// Converts OTLP messages to rows, limiting their size, masking personal data and removing NUL characters.
+/// </summary>
 internal static class OtlpDecoder
 {
     private const int MaxAttributes = 64;
@@ -22,8 +24,8 @@ internal static class OtlpDecoder
     private const int Warning = 13;
 
     /// <summary>Decodes the valid spans of a request.</summary>
-    /// <param name="request">What an exporter sent.</param>
-    /// <param name="invalid">Spans without a usable id or start.</param>
+    /// <param name="request">The export request.</param>
+    /// <param name="invalid">The number of spans without a valid id or start time.</param>
     public static List<SpanRecord> Spans(ExportTraceServiceRequest request, out int invalid)
     {
         var spans = new List<SpanRecord>();
@@ -49,7 +51,7 @@ internal static class OtlpDecoder
         return spans;
     }
 
-    /// <summary>Decodes the log records worth keeping: severity warning or above, inside a trace.</summary>
+    /// <summary>Decodes the log records to store: those of severity warning or above that belong to a trace.</summary>
     public static List<LogRecord> Logs(ExportLogsServiceRequest request)
     {
         var logs = new List<LogRecord>();
@@ -110,7 +112,7 @@ internal static class OtlpDecoder
         return string.IsNullOrEmpty(name) ? "unknown" : Text(name, MaxNameLength);
     }
 
-    // A batch names all its orders in one array; a single event names one.
+    // A batch lists all its orders in one array, while a single event has one value.
     private static string[] ReferencesOf(RepeatedField<KeyValue> attributes)
     {
         List<string>? found = null;
@@ -235,7 +237,7 @@ internal static class OtlpDecoder
         return System.Text.Encoding.UTF8.GetString(buffer.WrittenSpan);
     }
 
-    // PostgreSQL holds every character but NUL; a pair of surrogates is never cut in two.
+    // PostgreSQL stores every character except NUL. Truncation never splits a surrogate pair.
     private static string Text(string text, int maxLength)
     {
         if (text.Contains('\0', StringComparison.Ordinal))

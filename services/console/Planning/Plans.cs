@@ -1,6 +1,6 @@
 namespace Ecom.Console.Planning;
 
-/// <summary>An order that is proposed.</summary>
+/// <summary>A proposed purchase order.</summary>
 internal sealed record ProposedOrder(
     string ProductId,
     string? Name,
@@ -11,11 +11,11 @@ internal sealed record ProposedOrder(
     double ReorderPoint,
     string? Reason);
 
-/// <summary>The orders that are due with one supplier; amounts are minor units of the base currency.</summary>
+/// <summary>The orders that are due with one supplier. Amounts are in minor units of the base currency.</summary>
 internal sealed record DueWithSupplier(
     string? Name, int Proposals, long Value, int ProposalsWithoutCost, long OrderCosts);
 
-/// <summary>Stock against what is expected to sell.</summary>
+/// <summary>A product's stock compared with its expected sales.</summary>
 internal sealed record StockState(
     string ProductId, string Name, string State, int Stock, double ExpectedPerDay, double? DaysOfCover);
 
@@ -24,7 +24,7 @@ internal sealed record PlannedPromotion(
     string PromotionId, string Name, string? Category, string[]? Products, DateOnly FirstDay, DateOnly LastDay,
     double Discount);
 
-/// <summary>How earlier forecasts turned out.</summary>
+/// <summary>The accuracy of earlier forecasts.</summary>
 internal sealed record PastAccuracy(string Group, int Forecasts, double? Wape, double? PlainMeanWape, double? Bias);
 
 /// <summary>The forecast of one product.</summary>
@@ -32,14 +32,14 @@ internal sealed record ProductPlan(
     string ProductId, string Method, DateOnly Origin, double Next28Days, PlanIntervals? Next28DaysIntervals,
     double ReorderPoint, double OrderUpTo, int? UnitsSetAside, IReadOnlyList<OneOffOrder>? OrdersSetAside);
 
-/// <summary>An unusually large order that a forecast leaves out.</summary>
+/// <summary>An unusually large order that is excluded from a forecast.</summary>
 internal sealed record OneOffOrder(string OrderId, DateOnly Day, int Units);
 
-/// <summary>Bounds of a total.</summary>
+/// <summary>The 80% prediction interval of a total.</summary>
 internal sealed record PlanIntervals(double Low80, double High80);
 
-/// <summary>What a product costs, minor units of the base currency.</summary>
+/// <summary>A product's price and cost, in minor units of the base currency.</summary>
 internal sealed record ProductCost(string? Name, long? Price, long? Cost, long? ExpectedPrice, PriceEffect? Elasticity);
 
-/// <summary>By how many percent demand changes when the price rises by one.</summary>
+/// <summary>The price elasticity: the percentage change in demand when the price rises by 1%.</summary>
 internal sealed record PriceEffect(double Expected, double Low95, double High95);

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Sessions;
 
-/// <summary>Slows down whoever guesses keys: some logins a minute for each address.</summary>
+/// <summary>Limits sign-in attempts per IP address per minute, to slow down key guessing.</summary>
 internal sealed class LoginLimit(IOptions<ConsoleOptions> options) : IDisposable
 {
     private readonly PartitionedRateLimiter<IPAddress> _limiter = PartitionedRateLimiter.Create<IPAddress, IPAddress>(
@@ -14,7 +14,7 @@ internal sealed class LoginLimit(IOptions<ConsoleOptions> options) : IDisposable
             Window = TimeSpan.FromMinutes(1),
         }));
 
-    /// <summary>False when this address has tried often enough for this minute.</summary>
+    /// <summary>Returns false if the address has reached its limit for this minute.</summary>
     public bool TryEnter(IPAddress? address)
     {
         using var lease = _limiter.AttemptAcquire(address ?? IPAddress.None);

@@ -1,13 +1,13 @@
 namespace Ecom.Console.Sessions;
 
-/// <summary>What a browser may do with the console's pages: load from here only, be framed by nobody.</summary>
+/// <summary>Sets the security headers that restrict pages to the console's own resources and forbid framing.</summary>
 internal static class SecurityHeaders
 {
     private const string Pages =
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; "
         + "connect-src 'self'; form-action 'self'; base-uri 'self'; frame-ancestors 'none'";
 
-    // The API reference page configures itself by a script in the page.
+    // The API reference page is configured by an inline script.
     private const string Reference =
         "default-src 'none'; script-src 'self' 'unsafe-inline'; style-src 'self' 'unsafe-inline'; "
         + "img-src 'self' data:; font-src 'self' data:; connect-src 'self'; base-uri 'self'; frame-ancestors 'none'";

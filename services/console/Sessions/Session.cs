@@ -6,28 +6,30 @@ using Microsoft.AspNetCore.Authentication.Cookies;
 
 namespace Ecom.Console.Sessions;
 
-/// <summary>A person at the console: signed in by an API key, which the cookie names by its hash only.</summary>
+/// <summary>
+/// A console user's session. Users sign in with an API key, of which the cookie contains only the hash.
+/// </summary>
 internal static class Session
 {
-    /// <summary>Scheme and cookie of the session.</summary>
+    /// <summary>The name of the cookie authentication scheme.</summary>
     public const string Scheme = "Session";
 
-    /// <summary>Policy of pages that show numbers and no single customer's trace.</summary>
+    /// <summary>The policy for pages that show figures but no individual customer's traces.</summary>
     public const string View = "view";
 
-    /// <summary>Policy of pages that show traces.</summary>
+    /// <summary>The policy for pages that show traces.</summary>
     public const string Operate = "operate";
 
     private const string KeyClaim = "key";
 
-    /// <summary>Scopes that open the console at all.</summary>
+    /// <summary>The scopes that allow signing in to the console.</summary>
     public static IReadOnlyList<string> ViewScopes { get; } = [Scopes.Read, Scopes.Ops, Scopes.Admin];
 
-    /// <summary>Scopes that open the pages of ops.</summary>
+    /// <summary>The scopes that allow access to the operations pages.</summary>
     public static IReadOnlyList<string> OperateScopes { get; } = [Scopes.Ops, Scopes.Admin];
 
-    /// <summary>Who signs in with a key.</summary>
-    /// <returns>Null if the key is unknown or has no scope that opens the console.</returns>
+    /// <summary>Creates the principal for a user who signs in with a key.</summary>
+    /// <returns>Null if the key is unknown or has no scope that allows signing in.</returns>
     public static ClaimsPrincipal? Begin(ApiKeys keys, string presented)
     {
         if (keys.Find(presented) is not { } key || !key.Scopes.Intersect(ViewScopes).Any())
@@ -43,7 +45,7 @@ internal static class Session
         return new ClaimsPrincipal(identity);
     }
 
-    /// <summary>True while the key is accepted with the scopes that it had at sign-in.</summary>
+    /// <summary>Returns whether the key is still valid and still has the scopes that it had at sign-in.</summary>
     public static bool IsValid(ApiKeys keys, ClaimsPrincipal user)
     {
         var hash = user.FindFirstValue(KeyClaim);
@@ -52,7 +54,7 @@ internal static class Session
             && user.FindAll(Scopes.ClaimType).All(claim => key.Scopes.Contains(claim.Value));
     }
 
-    /// <summary>A key taken out of the file ends its sessions at their next request.</summary>
+    /// <summary>Ends a session at its next request if its key has been removed from the key file.</summary>
     public static async Task ValidateAsync(CookieValidatePrincipalContext context)
     {
         var keys = context.HttpContext.RequestServices.GetRequiredService<ApiKeys>();

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Components.Server;
 
 namespace Ecom.Console.Sessions;
 
-/// <summary>Ends the view of an open page within half a minute after its key was taken away.</summary>
+/// <summary>Revalidates open pages, so that they lose access within 30 seconds after their key is revoked.</summary>
 internal sealed class SessionWatch(ILoggerFactory loggers, ApiKeys keys)
     : RevalidatingServerAuthenticationStateProvider(loggers)
 {

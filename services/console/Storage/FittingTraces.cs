@@ -4,10 +4,10 @@ using Npgsql;
 
 namespace Ecom.Console.Storage;
 
-/// <summary>Finds the traces whose spans fit a query, and sums each up.</summary>
+/// <summary>Finds the traces that have spans matching a query, and summarizes each.</summary>
 internal static class FittingTraces
 {
-    // The newest spans that fit, the traces that they are in or link to, and of each its totals and root.
+    // Selects the newest matching spans, the traces that they belong to or link to, and each trace's totals and root.
     private const string Sql = """
         with fitting as (
             select trace_id, started_at, links
@@ -58,7 +58,9 @@ internal static class FittingTraces
         order by n.newest_at desc, n.by_link, n.trace_id
         """;
 
-    /// <summary>Traces of the newest so many spans that fit, newest first.</summary>
+    /// <summary>
+    /// Returns the traces of the newest matching spans, up to the given number of spans, newest first.
+    /// </summary>
     public static async Task<IReadOnlyList<TraceSummary>> FindAsync(
         NpgsqlDataSource database, TraceQuery query, int mostFitting, CancellationToken cancellation)
     {

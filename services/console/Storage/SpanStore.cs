@@ -5,16 +5,16 @@ using Npgsql;
 
 namespace Ecom.Console.Storage;
 
-/// <summary>Writes and prunes telemetry: tables <c>console.spans</c> and <c>console.logs</c>.</summary>
-/// <remarks>The schema keeps its functions for days of spans because older replicas call them.</remarks>
+/// <summary>Writes and prunes telemetry in the <c>console.spans</c> and <c>console.logs</c> tables.</summary>
+/// <remarks>The schema retains its functions for daily span partitions, because older replicas call them.</remarks>
 internal sealed class SpanStore(NpgsqlDataSource database)
 {
     // Separates the references of one span in the batch; the decoder strips control characters from ids.
     private const char Separator = '\u001f';
     private const string DayFormat = "yyyyMMdd";
 
-    /// <summary>Writes a batch; spans already there (an exporter's retry) are left as they are.</summary>
-    /// <returns>How many spans were new.</returns>
+    /// <summary>Writes a batch of spans, ignoring those that are already stored (from an exporter's retry).</summary>
+    /// <returns>The number of new spans.</returns>
     public async Task<int> AddAsync(IReadOnlyCollection<SpanRecord> spans, CancellationToken cancellation)
     {
         const string Insert = """
@@ -59,7 +59,7 @@ internal sealed class SpanStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <summary>Writes log lines.</summary>
+    /// <summary>Writes log records.</summary>
     public async Task AddAsync(IReadOnlyCollection<LogRecord> logs, CancellationToken cancellation)
     {
         const string Sql = """
@@ -85,9 +85,9 @@ internal sealed class SpanStore(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// Drops the days before <paramref name="oldestKept"/>: spans by their start, log lines by their time.
+    /// Deletes the days before <paramref name="oldestKept"/>, by the start time of spans and the time of log records.
     /// </summary>
-    /// <returns>Days of spans dropped.</returns>
+    /// <returns>The number of daily span partitions dropped.</returns>
     public async Task<int> PruneAsync(DateOnly oldestKept, CancellationToken cancellation)
     {
         const string DeleteLogs = "delete from logs where logged_at < @OldestKept::timestamp at time zone 'utc'";

@@ -4,10 +4,10 @@ using Npgsql;
 
 namespace Ecom.Console.Storage;
 
-/// <summary>Finds traces and reads them: tables <c>console.spans</c> and <c>console.logs</c>.</summary>
+/// <summary>Searches and reads traces in the <c>console.spans</c> and <c>console.logs</c> tables.</summary>
 internal sealed class TraceReader(NpgsqlDataSource database)
 {
-    /// <summary>Spans read of one trace; one with more is shown in part.</summary>
+    /// <summary>The maximum number of spans read for one trace. A larger trace is truncated.</summary>
     public const int MaxSpans = 5_000;
 
     private const int MaxLinked = 200;
@@ -16,8 +16,8 @@ internal sealed class TraceReader(NpgsqlDataSource database)
     // Most traces have no more spans than this.
     private const int UsualSpans = 10;
 
-    /// <summary>Reads a trace in the order of its starts.</summary>
-    /// <returns>Empty if none of its spans is kept.</returns>
+    /// <summary>Reads the spans of a trace, ordered by start time.</summary>
+    /// <returns>Empty if none of its spans is stored.</returns>
     public async Task<IReadOnlyList<SpanRecord>> SpansAsync(string traceId, CancellationToken cancellation)
     {
         const string Sql = """
@@ -33,7 +33,8 @@ internal sealed class TraceReader(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// Spans of other traces that this trace's spans link to, or that link to it: messages with many events.
+    /// Returns the spans of other traces that this trace links to or that link to it, such as messages with many
+    /// events.
     /// </summary>
     public async Task<IReadOnlyList<SpanRecord>> LinkedAsync(string traceId, CancellationToken cancellation)
     {
@@ -62,7 +63,7 @@ internal sealed class TraceReader(NpgsqlDataSource database)
         return await database.QueryAsync<SpanRecord>(Sql, new { traceId, Limit = MaxLinked }, cancellation);
     }
 
-    /// <summary>Log lines of a trace, oldest first.</summary>
+    /// <summary>Returns the log records of a trace, oldest first.</summary>
     public async Task<IReadOnlyList<LogRecord>> LogsAsync(string traceId, CancellationToken cancellation)
     {
         const string Sql = """
@@ -76,14 +77,15 @@ internal sealed class TraceReader(NpgsqlDataSource database)
         return await database.QueryAsync<LogRecord>(Sql, new { traceId }, cancellation);
     }
 
-    /// <summary>Traces with a matching span, newest first.</summary>
+    /// <summary>Returns the traces that have a matching span, newest first.</summary>
     /// <remarks>
-    /// A span with a few links also brings the traces that it links to; a message of many events does not, since most
-    /// of them are other orders and customers. The newest 20,000 fitting spans are looked at.
+    /// A span with a few links also adds the traces that it links to. A message with many events does not, because most
+    /// of them are about other orders and customers. At most the newest 20,000 matching spans are considered.
     /// </remarks>
     public async Task<IReadOnlyList<TraceSummary>> SearchAsync(TraceQuery query, CancellationToken cancellation)
     {
-        // What spans refer to is rare and leads to other traces by links: there all that fits counts.
+        // Try a small sample first, except for order and customer searches, whose matches are rare and lead to other
+        // traces through links.
         if (query is { OrderId: null, CustomerId: null }
             && await FittingTraces.FindAsync(database, query, UsualSpans * query.Limit, cancellation) is var found
             && found.Count == query.Limit)
@@ -94,10 +96,10 @@ internal sealed class TraceReader(NpgsqlDataSource database)
         return await FittingTraces.FindAsync(database, query, MaxFitting, cancellation);
     }
 
-    /// <summary>Names of the services that sent spans lately, in order.</summary>
+    /// <summary>Returns the names of the services with stored spans, in alphabetical order.</summary>
     public async Task<IReadOnlyList<string>> ServicesAsync(CancellationToken cancellation)
     {
-        // A loose scan of the index: one look-up a service in place of one a span.
+        // A loose index scan, which needs one lookup per service instead of one per span.
         const string Sql = """
             with recursive names as (
                 (select service from spans order by service limit 1)

@@ -1,9 +1,9 @@
 namespace Ecom.Console.Traces;
 
-/// <summary>The business ids that a span is found by, in the form they are indexed in.</summary>
+/// <summary>Formats the business ids by which spans are indexed and searched.</summary>
 internal static class References
 {
-    /// <summary>Attribute name → prefix of the reference.</summary>
+    /// <summary>The reference prefix for each attribute name.</summary>
     public static IReadOnlyDictionary<string, string> Prefixes { get; } = new Dictionary<string, string>
     {
         ["ecom.order.id"] = "order:",

@@ -1,6 +1,8 @@
 namespace Ecom.Console.Traces;
 
-/// <summary>One finished span as it is stored. JSON columns hold JSON text; personal data is masked already.</summary>
+/// <summary>
+/// A finished span as it is stored. JSON columns contain JSON text, and personal data is already masked.
+/// </summary>
 internal sealed record SpanRecord
 {
     /// <summary>32 lower-case hexadecimal digits.</summary>
@@ -12,10 +14,10 @@ internal sealed record SpanRecord
     /// <summary>Null for the root of a trace.</summary>
     public string? ParentId { get; init; }
 
-    /// <summary>service.name of the process, for example "ecom-ingestion".</summary>
+    /// <summary>The service.name of the process, such as "ecom-ingestion".</summary>
     public required string Service { get; init; }
 
-    /// <summary>Name of the instrumentation that made the span.</summary>
+    /// <summary>The name of the instrumentation scope that created the span.</summary>
     public required string Scope { get; init; }
 
     public required string Name { get; init; }
@@ -24,27 +26,27 @@ internal sealed record SpanRecord
 
     public required DateTimeOffset StartedAt { get; init; }
 
-    /// <summary>Microseconds; 0 when the clock went back.</summary>
+    /// <summary>The duration in microseconds. It is 0 if the clock went backwards.</summary>
     public required long DurationUs { get; init; }
 
     public required SpanStatus Status { get; init; }
 
     public string? StatusMessage { get; init; }
 
-    /// <summary>JSON object.</summary>
+    /// <summary>The attributes as a JSON object.</summary>
     public required string Attributes { get; init; }
 
-    /// <summary>JSON array of {at, name, attributes}; null when there is none.</summary>
+    /// <summary>A JSON array of {at, name, attributes}, or null if there are no events.</summary>
     public string? Events { get; init; }
 
-    /// <summary>JSON array of {traceId, spanId}; null when there is none.</summary>
+    /// <summary>A JSON array of {traceId, spanId}, or null if there are no links.</summary>
     public string? Links { get; init; }
 
-    /// <summary>What the span can be found by: "order:…", "customer:…".</summary>
+    /// <summary>The references by which the span can be found, such as "order:…" and "customer:…".</summary>
     public string[] Refs { get; init; } = [];
 }
 
-/// <summary>Numbers of OTLP.</summary>
+/// <summary>The span kinds, with their OTLP numbers.</summary>
 internal enum SpanKind : short
 {
     Unspecified = 0,
@@ -55,7 +57,7 @@ internal enum SpanKind : short
     Consumer = 5,
 }
 
-/// <summary>Numbers of OTLP.</summary>
+/// <summary>The span kinds, with their OTLP numbers.</summary>
 internal enum SpanStatus : short
 {
     Unset = 0,

@@ -2,10 +2,10 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Ecom.Console.Traces;
 
-/// <summary>What people paste when they mean a trace.</summary>
+/// <summary>Parses trace ids that users enter.</summary>
 internal static class TraceIds
 {
-    /// <summary>Accepts a trace id in any case, or a whole W3C <c>traceparent</c>.</summary>
+    /// <summary>Accepts a trace id in any letter case, or a complete W3C <c>traceparent</c>.</summary>
     public static bool TryNormalise(string? text, [NotNullWhen(true)] out string? traceId)
     {
         var candidate = text?.Trim() ?? "";

@@ -1,6 +1,8 @@
 namespace Ecom.Console.Traces;
 
-/// <summary>What a trace must contain; null says nothing. Conditions hold for one and the same span.</summary>
+/// <summary>
+/// The filter for searching traces. Null properties are ignored, and all others must match the same span.
+/// </summary>
 internal sealed record TraceQuery
 {
     public const int MaxLimit = 200;
@@ -9,33 +11,33 @@ internal sealed record TraceQuery
 
     public string? CustomerId { get; init; }
 
-    /// <summary>service.name, for example "ecom-fraud".</summary>
+    /// <summary>The service.name, such as "ecom-fraud".</summary>
     public string? Service { get; init; }
 
-    /// <summary>Earliest start of the span, inclusive.</summary>
+    /// <summary>The earliest start time of the span, inclusive.</summary>
     public DateTimeOffset? From { get; init; }
 
-    /// <summary>Latest start of the span, exclusive.</summary>
+    /// <summary>The latest start time of the span, exclusive.</summary>
     public DateTimeOffset? To { get; init; }
 
-    /// <summary>Traces wanted, 1 to 200.</summary>
+    /// <summary>The maximum number of traces, from 1 to 200.</summary>
     public required int Limit { get; init; }
 
-    /// <summary>An empty field of a form or query string says nothing.</summary>
+    /// <summary>Treats an empty form or query string field as absent.</summary>
     public static string? NullIfEmpty(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }
 
-/// <summary>One line in the list of traces.</summary>
+/// <summary>The summary of a trace in search results.</summary>
 internal sealed record TraceSummary
 {
     public required string TraceId { get; init; }
 
-    /// <summary>True when only a link of a fitting span leads here.</summary>
+    /// <summary>True if the trace was found only through a link from a matching span.</summary>
     public required bool ByLink { get; init; }
 
     public required DateTimeOffset StartedAt { get; init; }
 
-    /// <summary>From the first start to the last end, microseconds.</summary>
+    /// <summary>The time from the first start to the last end, in microseconds.</summary>
     public required long DurationUs { get; init; }
 
     public required int SpanCount { get; init; }
@@ -44,7 +46,7 @@ internal sealed record TraceSummary
 
     public required string[] Services { get; init; }
 
-    /// <summary>The root span, or the earliest where the root is not kept.</summary>
+    /// <summary>The name of the root span, or of the earliest stored span if the root is missing.</summary>
     public required string RootName { get; init; }
 
     public required string RootService { get; init; }

@@ -1,20 +1,22 @@
 namespace Ecom.Console.Traces;
 
-/// <summary>Where the bars of a trace stand: a tree by parent, in the order of starts, on one time axis.</summary>
+/// <summary>
+/// The layout of a trace's spans as bars on one time axis, nested by parent and ordered by start time.
+/// </summary>
 internal sealed record Waterfall
 {
     public required DateTimeOffset StartedAt { get; init; }
 
-    /// <summary>Length of the axis in microseconds, at least 1.</summary>
+    /// <summary>The length of the axis in microseconds, at least 1.</summary>
     public required long DurationUs { get; init; }
 
-    /// <summary>Parents before their children.</summary>
+    /// <summary>The rows, with parents before their children.</summary>
     public required IReadOnlyList<WaterfallRow> Rows { get; init; }
 
-    /// <summary>Lays out the spans of one trace, in any order.</summary>
+    /// <summary>Lays out the spans of one trace, which may be given in any order.</summary>
     /// <remarks>
-    /// A span whose parent was not received stands at the left as an orphan; spans that are each other's ancestors
-    /// (which no correct tracer sends) are shown once, as orphans too. O(n log n).
+    /// A span whose parent was not received is shown at the top level as an orphan. Spans that form a cycle, which no
+    /// correct tracer sends, are shown once, also as orphans. It takes O(n log n) time.
     /// </remarks>
     public static Waterfall Of(IReadOnlyList<SpanRecord> spans)
     {
@@ -33,7 +35,7 @@ internal sealed record Waterfall
         return new Waterfall { StartedAt = start, DurationUs = axis, Rows = LayOut(ordered, start, axis) };
     }
 
-    /// <summary>Places a span of another trace on this axis; it may lie outside [0, 1].</summary>
+    /// <summary>Returns the offset of another trace's span on this axis. It may lie outside [0, 1].</summary>
     public double OffsetOf(SpanRecord span) => (span.StartedAt - StartedAt).TotalMicroseconds / DurationUs;
 
     private static List<WaterfallRow> LayOut(SpanRecord[] ordered, DateTimeOffset start, long axis)
@@ -46,7 +48,7 @@ internal sealed record Waterfall
         var rows = new List<WaterfallRow>(ordered.Length);
         var tops = ordered.Where(span => span.ParentId is null || !known.Contains(span.ParentId));
 
-        // What is left after the tops are placed hangs in a circle.
+        // Any span that remains after the top-level spans are placed is part of a cycle.
         foreach (var top in tops.Concat(ordered))
         {
             Place(top);
@@ -84,20 +86,20 @@ internal sealed record Waterfall
     private static DateTimeOffset End(SpanRecord span) => span.StartedAt.AddMicroseconds(span.DurationUs);
 }
 
-/// <summary>One bar.</summary>
+/// <summary>One bar of the waterfall.</summary>
 internal sealed record WaterfallRow
 {
     public required SpanRecord Span { get; init; }
 
-    /// <summary>0 for a root.</summary>
+    /// <summary>The nesting depth, which is 0 for a root.</summary>
     public required int Depth { get; init; }
 
-    /// <summary>True when the span names a parent that is not here.</summary>
+    /// <summary>True if the span has a parent that is not in the trace.</summary>
     public required bool IsOrphan { get; init; }
 
-    /// <summary>Start as a share of the axis, 0 to 1.</summary>
+    /// <summary>The start as a fraction of the axis, from 0 to 1.</summary>
     public required double Offset { get; init; }
 
-    /// <summary>Length as a share of the axis, 0 to 1.</summary>
+    /// <summary>The length as a fraction of the axis, from 0 to 1.</summary>
     public required double Width { get; init; }
 }

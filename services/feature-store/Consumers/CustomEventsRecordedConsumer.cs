@@ -7,7 +7,7 @@ using MassTransit;
 
 namespace Ecom.FeatureStore.Consumers;
 
-/// <summary>Keeps the shop's own events, and counts those that it chose.</summary>
+/// <summary>Stores custom events and counts those that the shop has configured.</summary>
 [Gathered]
 internal sealed class CustomEventsRecordedConsumer(EventRecorder recorder, TimeProvider clock)
     : IConsumer<CustomEventsRecorded>

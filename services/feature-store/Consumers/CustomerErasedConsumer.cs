@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.FeatureStore.Consumers;
 
-/// <summary>Forgets a customer.</summary>
+/// <summary>Erases a customer.</summary>
 internal sealed class CustomerErasedConsumer(Erasure erasure) : IConsumer<CustomerErased>
 {
     public Task Consume(ConsumeContext<CustomerErased> context) =>

@@ -7,7 +7,7 @@ using MassTransit;
 
 namespace Ecom.FeatureStore.Consumers;
 
-/// <summary>Learns which anonymous ids belong to a customer, and whether they object to profiling.</summary>
+/// <summary>Records which anonymous ids belong to a customer, and whether the customer objects to profiling.</summary>
 [Gathered(InBundles = true)]
 internal sealed class CustomerIdentifiedConsumer(EventRecorder recorder, ObjectionStore objections, TimeProvider clock)
     : IConsumer<CustomerIdentified>

@@ -7,7 +7,7 @@ using MassTransit;
 
 namespace Ecom.FeatureStore.Consumers;
 
-/// <summary>Counts what visitors do.</summary>
+/// <summary>Records visitor interactions.</summary>
 [Gathered]
 internal sealed class InteractionsRecordedConsumer(EventRecorder recorder, TimeProvider clock)
     : IConsumer<InteractionsRecorded>

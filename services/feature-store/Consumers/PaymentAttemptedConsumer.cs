@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.FeatureStore.Consumers;
 
-/// <summary>Counts payment attempts, and disputes that came before their payment.</summary>
+/// <summary>Counts payment attempts, and disputes that arrived before their payment.</summary>
 [Gathered(InBundles = true)]
 internal sealed class PaymentAttemptedConsumer(EventRecorder recorder, TimeProvider clock) : IConsumer<PaymentAttempted>
 {

@@ -7,7 +7,7 @@ using MassTransit;
 
 namespace Ecom.FeatureStore.Consumers;
 
-/// <summary>Keeps prices.</summary>
+/// <summary>Records product prices.</summary>
 [Gathered]
 internal sealed class ProductChangedConsumer(EventRecorder recorder, TimeProvider clock) : IConsumer<ProductChanged>
 {

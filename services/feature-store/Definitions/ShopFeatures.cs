@@ -4,7 +4,9 @@ using static Ecom.Features.ShopEventKind;
 
 namespace Ecom.FeatureStore.Definitions;
 
-/// <summary>The features of every shop. docs/reference/features.md lists them; a test compares.</summary>
+/// <summary>
+/// Defines the standard features of every shop. A test checks that the feature reference lists them all.
+/// </summary>
 internal static class ShopFeatures
 {
     private const string Recommendation = "recommendation";
@@ -16,7 +18,7 @@ internal static class ShopFeatures
         .. OfCustomers(), .. OfProducts(), .. OfSessions(), .. OfDevices(), .. OfAddresses(), .. OfCards(),
     ]);
 
-    /// <summary>The same with counts of the shop's own events.</summary>
+    /// <summary>Returns the standard features plus counts of the shop's custom events.</summary>
     public static FeatureSet With(IReadOnlyCollection<string> events) =>
         events.Count == 0 ? Set : new FeatureSet([.. Set.Definitions, .. CountedEvents.Of(events)]);
 

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.FeatureStore.Endpoints;
 
-/// <summary>Whether online values are what history says: recomputes a sample.</summary>
+/// <summary>Checks that online values match history by recomputing a sample.</summary>
 internal static class ConsistencyEndpoints
 {
     private const int LargestSample = 200;
@@ -61,17 +61,17 @@ internal static class ConsistencyEndpoints
     }
 }
 
-/// <summary>What the comparison found.</summary>
+/// <summary>The result of comparing online values with history.</summary>
 /// <param name="Entity">Kind of entity.</param>
-/// <param name="At">The instant of both values.</param>
-/// <param name="Entities">Entities compared.</param>
-/// <param name="Features">Features compared of each.</param>
+/// <param name="At">The instant at which both values were computed.</param>
+/// <param name="Entities">The number of entities compared.</param>
+/// <param name="Features">The number of features compared per entity.</param>
 /// <param name="Differences">Every value that differs; empty when all agree.</param>
 internal sealed record ConsistencyAnswer(
     string Entity, DateTimeOffset At, int Entities, int Features, IReadOnlyList<DifferenceAnswer> Differences);
 
 /// <summary>One value that differs.</summary>
-/// <param name="Id">The entity.</param>
-/// <param name="Online">As Redis has it.</param>
-/// <param name="History">As history gives it.</param>
+/// <param name="Id">The id of the entity.</param>
+/// <param name="Online">The value in Redis.</param>
+/// <param name="History">The value computed from history.</param>
 internal sealed record DifferenceAnswer(string Id, ReadFeature Online, ReadFeature History);

@@ -4,18 +4,20 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.FeatureStore.Endpoints;
 
-/// <summary>Checks what callers ask for.</summary>
+/// <summary>Validates the entity kinds and feature names in requests.</summary>
 internal static class EntityQuery
 {
-    /// <summary>The kind of entity that a path or body names in lower or camel case; null if there is none.</summary>
+    /// <summary>
+    /// Parses an entity kind in lower or camel case. Returns null if it is unknown or has no features.
+    /// </summary>
     public static EntityKind? Kind(string name) =>
         Enum.TryParse<EntityKind>(name, ignoreCase: true, out var kind) && !char.IsAsciiDigit(name[0])
             && ShopFeatures.Set.FeaturesOf(kind).Count > 0
             ? kind
             : null;
 
-    /// <summary>The features of a kind that are named; all if none is.</summary>
-    /// <returns>No features and the unknown names if some are unknown.</returns>
+    /// <summary>Selects the named features of a kind, or all of them if no names are given.</summary>
+    /// <returns>The features, or no features and the unknown names if any name is unknown.</returns>
     public static (IReadOnlyList<Feature> Features, IReadOnlyList<string> Unknown) Features(
         FeatureSet set, EntityKind kind, IReadOnlyCollection<string>? names)
     {

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.FeatureStore.Endpoints;
 
-/// <summary>Online reads: the features of one entity or of many, now.</summary>
+/// <summary>Serves the current features of one or many entities.</summary>
 internal static class FeatureEndpoints
 {
     private const int MostEntities = 500;
@@ -64,7 +64,7 @@ internal static class FeatureEndpoints
 
         foreach (var entity in asked.Entities)
         {
-            // With several kinds, each takes the names that are its own.
+            // With several kinds, each entity gets the named features that belong to its kind.
             if (Check(online.Set, entity, null) is { } problem)
             {
                 return problem;
@@ -133,12 +133,12 @@ internal static class FeatureEndpoints
     }
 }
 
-/// <summary>One entity that is asked for.</summary>
-/// <param name="Entity">customer, visitor, product, session, device, ip or card.</param>
-/// <param name="Id">Its id.</param>
+/// <summary>An entity to read.</summary>
+/// <param name="Entity">The kind of entity: customer, visitor, product, session, device, ip or card.</param>
+/// <param name="Id">The id of the entity.</param>
 internal sealed record EntityAsked(string Entity, string Id);
 
-/// <summary>Body of a read of many.</summary>
+/// <summary>A request for the features of several entities.</summary>
 /// <example>{"entities": [{"entity": "customer", "id": "ann"}], "names": ["customer_orders_30d"]}</example>
 internal sealed record FeaturesAsked
 {
@@ -146,7 +146,7 @@ internal sealed record FeaturesAsked
     [Required]
     public IReadOnlyList<EntityAsked>? Entities { get; init; }
 
-    /// <summary>Features wanted; empty or absent is all.</summary>
+    /// <summary>The names of the features to return. Empty or absent means all.</summary>
     public IReadOnlyList<string>? Names { get; init; }
 }
 
@@ -161,7 +161,9 @@ internal sealed record EntityFeatures
     /// <summary>The instant of the read.</summary>
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>Event time of the entity's newest event: its freshness. Null if nothing is known of it.</summary>
+    /// <summary>
+    /// The time of the entity's newest event, which indicates freshness. Null if the entity is unknown.
+    /// </summary>
     public DateTimeOffset? EventAt { get; init; }
 
     /// <summary>Version of the definitions.</summary>
@@ -171,23 +173,23 @@ internal sealed record EntityFeatures
     public required int Generation { get; init; }
 
     /// <summary>
-    /// True while that generation lacks something: Redis was lost and another one is being built. Values may be too
-    /// small, or defaults.
+    /// True if Redis lost data of this generation and it has not been recovered yet. Values may then be too small or be
+    /// defaults.
     /// </summary>
     public required bool Degraded { get; init; }
 
     public required IReadOnlyList<ReadFeature> Features { get; init; }
 }
 
-/// <summary>One value.</summary>
+/// <summary>The value of one feature.</summary>
 internal sealed record ReadFeature
 {
     public required string Name { get; init; }
 
-    /// <summary>Number or text; null is missing.</summary>
+    /// <summary>The number or text, or null if the value is missing.</summary>
     public object? Value { get; init; }
 
-    /// <summary>Event time of the newest event that counted; null if the default was used.</summary>
+    /// <summary>The time of the newest contributing event, or null if the default was used.</summary>
     public DateTimeOffset? EventAt { get; init; }
 
     /// <summary>Whether no event was in the window.</summary>

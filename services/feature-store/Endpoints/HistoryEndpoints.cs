@@ -4,7 +4,7 @@ using Ecom.ServiceDefaults.Keys;
 
 namespace Ecom.FeatureStore.Endpoints;
 
-/// <summary>History for training, streamed, without customers who object to profiling.</summary>
+/// <summary>Streams history for training, excluding customers who object to profiling.</summary>
 internal static class HistoryEndpoints
 {
     public static void MapHistory(this IEndpointRouteBuilder app)

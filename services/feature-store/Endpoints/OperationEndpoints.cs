@@ -8,7 +8,9 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.FeatureStore.Endpoints;
 
-/// <summary>What data scientists and operations look at: definitions, freshness, statistics, rebuilds.</summary>
+/// <summary>
+/// Maps the endpoints for data scientists and operators: definitions, freshness, statistics and rebuilds.
+/// </summary>
 internal static class OperationEndpoints
 {
     private const int LargestSample = 1000;
@@ -114,18 +116,18 @@ internal static class OperationEndpoints
     }
 }
 
-/// <summary>Every definition.</summary>
+/// <summary>All feature definitions and their version.</summary>
 /// <param name="Version">An identifier that changes whenever a definition changes.</param>
 /// <param name="Definitions">The feature definitions.</param>
 internal sealed record DefinitionsAnswer(string Version, IReadOnlyList<DefinitionAnswer> Definitions);
 
-/// <summary>How fresh the store is.</summary>
+/// <summary>The freshness of the feature store's data.</summary>
 /// <param name="At">The time of this check.</param>
 /// <param name="Generation">The generation of online state that is being served.</param>
 /// <param name="Kinds">The newest event of each kind.</param>
 internal sealed record FreshnessAnswer(DateTimeOffset At, int Generation, IReadOnlyList<KindFreshnessAnswer> Kinds);
 
-/// <summary>One definition.</summary>
+/// <summary>A feature definition.</summary>
 internal sealed record DefinitionAnswer
 {
     public required string Name { get; init; }
@@ -160,7 +162,7 @@ internal sealed record DefinitionAnswer
     public required IReadOnlyList<WindowAnswer> Features { get; init; }
 }
 
-/// <summary>One feature: the definition at one window, held in tiles of one length.</summary>
+/// <summary>A feature, which is a definition at one window, and the length of the tiles that store it.</summary>
 /// <param name="Name">The feature's name.</param>
 /// <param name="WindowSeconds">The length of the window in seconds.</param>
 /// <param name="Tile">The length of the time buckets in which events are aggregated.</param>
@@ -181,12 +183,14 @@ internal sealed record KindFreshnessAnswer(
 /// <param name="Features">The distribution of each feature.</param>
 internal sealed record StatisticsAnswer(string Entity, int Entities, IReadOnlyList<FeatureStatistics> Features);
 
-/// <summary>Distribution of one feature; null numbers where it is a text or never had a value.</summary>
+/// <summary>The distribution of one feature. The statistics are null if it is text or has no values.</summary>
 internal sealed record FeatureStatistics
 {
     public required string Name { get; init; }
 
-    /// <summary>Share of entities without an event in the window, 0 to 1; null without entities.</summary>
+    /// <summary>
+    /// The fraction of entities without an event in the window, from 0 to 1. Null if there are no entities.
+    /// </summary>
     public double? DefaultShare { get; init; }
 
     /// <summary>The mean, in the feature's unit.</summary>

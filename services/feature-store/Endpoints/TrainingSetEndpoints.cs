@@ -10,7 +10,7 @@ using Microsoft.Extensions.Options;
 namespace Ecom.FeatureStore.Endpoints;
 
 /// <summary>
-/// Point-in-time training sets: features as they were before each instant, labels from what followed.
+/// Builds point-in-time training sets, with features from before each instant and labels from after it.
 /// </summary>
 internal static class TrainingSetEndpoints
 {
@@ -92,7 +92,8 @@ internal static class TrainingSetEndpoints
         var found = await LabelsAsync(kind, rows, labels, labelled, cancellation);
         var kinds = features.SelectMany(feature => feature.Definition.Events)
             .Append(ShopEventKind.CustomerIdentified).Distinct();
-        // Nothing older can reach a window: the longest, the whole tile that it begins in, and a day to spare.
+        // Older events cannot affect any window. The range covers the longest window, the tile it starts in and a day
+        // of margin.
         var from = rows.Min(row => row.At) - Tiles.LongestWindow - TimeSpan.FromDays(2);
         var events = history.EventsAsync(kinds, from, rows.Max(row => row.At), cancellation);
         var requests = rows.Select(row => new ReplayRequest(new EntityKey(kind, row.Id), row.At)).ToArray();
@@ -142,7 +143,7 @@ internal static class TrainingSetEndpoints
     }
 }
 
-/// <summary>Body of a request for a training set.</summary>
+/// <summary>A request for a training set.</summary>
 /// <example>
 /// {"entity": "customer", "features": ["customer_orders_30d"], "rows": [{"id": "ann",
 ///  "at": "2026-03-01T00:00:00Z"}], "labels": [{"name": "orders", "events": ["OrderPlaced"],
@@ -150,52 +151,52 @@ internal static class TrainingSetEndpoints
 /// </example>
 internal sealed record TrainingSetAsked
 {
-    /// <summary>customer, product, session, device, ip or card.</summary>
+    /// <summary>The kind of entity: customer, product, session, device, ip or card.</summary>
     [Required]
     public string? Entity { get; init; }
 
-    /// <summary>Features wanted; empty or absent is all.</summary>
+    /// <summary>The names of the features to return. Empty or absent means all.</summary>
     public IReadOnlyList<string>? Features { get; init; }
 
-    /// <summary>The rows wanted. Absent: one for every entity known at <see cref="At"/>.</summary>
+    /// <summary>The rows to compute. If absent, there is one row for every entity known at <see cref="At"/>.</summary>
     public IReadOnlyList<RowAsked>? Rows { get; init; }
 
-    /// <summary>One instant for every entity that had an event before it, in place of rows.</summary>
+    /// <summary>An alternative to rows: one instant for every entity that had an event before it.</summary>
     public DateTimeOffset? At { get; init; }
 
-    /// <summary>What to count after each row's instant.</summary>
+    /// <summary>The labels to compute from the events after each row's instant.</summary>
     public IReadOnlyList<LabelAsked>? Labels { get; init; }
 }
 
-/// <summary>One row that is asked for.</summary>
+/// <summary>A requested row of a training set.</summary>
 internal sealed record RowAsked
 {
     /// <summary>The entity's id.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Events before this instant count.</summary>
+    /// <summary>The row's instant. Its features use only events before it.</summary>
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>Handed back as it is.</summary>
+    /// <summary>An optional label that is returned unchanged.</summary>
     public double? Label { get; init; }
 }
 
-/// <summary>A label: events of the entity from the row's instant on, within a window.</summary>
+/// <summary>A label that aggregates the entity's events in a window starting at the row's instant.</summary>
 internal sealed record LabelAsked
 {
     /// <summary>The label's name in the response.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Kinds that count, for example "OrderPlaced".</summary>
+    /// <summary>The event kinds to include, for example "OrderPlaced".</summary>
     public required IReadOnlyList<ShopEventKind> Events { get; init; }
 
     /// <summary>Whether amounts are summed (minor units) rather than events counted.</summary>
     public bool Sum { get; init; }
 
-    /// <summary>How far it looks, "days.hours:minutes:seconds".</summary>
+    /// <summary>The length of the window, as "days.hours:minutes:seconds".</summary>
     public required TimeSpan Window { get; init; }
 
-    /// <summary>Events from this instant on are treated as not known yet; absent knows all.</summary>
+    /// <summary>Events at or after this instant are treated as unknown. If it is absent, all events are used.</summary>
     public DateTimeOffset? KnownBefore { get; init; }
 }
 
@@ -217,7 +218,7 @@ internal sealed record TrainingRow
     /// <summary>The computed labels by name: event counts, or sums in minor units of the base currency.</summary>
     public required IReadOnlyDictionary<string, double> Labels { get; init; }
 
-    /// <summary>Labels whose window was not over yet, so that they may still grow; null if there are none.</summary>
+    /// <summary>The labels whose window has not ended, so that they may still grow. Null if there are none.</summary>
     public IReadOnlyList<string>? Unfinished { get; init; }
 
     /// <summary>Number, text or null (missing) by feature name.</summary>

@@ -8,8 +8,8 @@ using Ecom.ServiceDefaults.Storage;
 namespace Ecom.FeatureStore.Jobs;
 
 /// <summary>
-/// Fills a building generation from history; history that is itself being filled is waited for. After a crash of Redis
-/// only what was recorded since its position is put in again.
+/// Fills a building generation from history, waiting if history is itself being filled. After a Redis crash, only the
+/// events recorded since the checkpoint position are applied again.
 /// </summary>
 internal sealed partial class HistoryRebuild(
     Generations generations,
@@ -25,14 +25,14 @@ internal sealed partial class HistoryRebuild(
     Leases leases,
     ILogger<HistoryRebuild> logger) : RebuildJob(generations, watch, epochs, pace, leases, logger)
 {
-    // What comes together changes each entity once. An erasure waits for the groups under way.
+    // A batch updates each entity once. An erasure has to wait for the batches in flight.
     private const int EventsAtOnce = 20_000;
     private const int EventsOfPage = 5_000;
 
     protected override async Task<long?> CompleteAsync(
         Generation lost, string epoch, CancellationToken cancellation)
     {
-        // Whoever wrote to the life before has committed by then, or never will.
+        // After this, every writer of the previous Redis epoch has committed or never will.
         await history.AwaitWritersAsync(cancellation);
         return await checkpoints.BeginRepairAsync(lost, epoch, cancellation) is { } position
             ? await PutInAsync(
@@ -53,7 +53,8 @@ internal sealed partial class HistoryRebuild(
         var (kinds, from) = (online.Set.Events, clock.GetUtcNow() - online.Set.Reach);
         var expected = await history.CountAsync(kinds, from, cancellation);
 
-        // Where it was counts only if no fill has added history since, which may lie before that.
+        // The resume point is valid only if no log fill has added history since, because that history may lie before
+        // it.
         var mark = $"{fill?.Fill}:";
         var (before, after) = building.Reached is { } reached && reached.StartsWith(mark, StringComparison.Ordinal)
             ? (building.Done, Guid.Parse(reached[mark.Length..]))
@@ -64,7 +65,7 @@ internal sealed partial class HistoryRebuild(
             (done, last) => progress(new RebuildProgress(before + done, expected, mark + last)),
             cancellation);
 
-        // What a fill of history added meanwhile may lie behind what was read here.
+        // A log fill that ran in the meantime may have added history to the part that was already read.
         return (await fills.FindNewestAsync(cancellation))?.Fill == fill?.Fill ? filled : null;
     }
 

@@ -15,13 +15,13 @@ using MassTransit;
 namespace Ecom.FeatureStore.Jobs;
 
 /// <summary>
-/// Fills history from ingestion's log, for a store that came late or lost its tables; a new generation of online state
-/// is built when it has caught up, and answers are degraded until then.
+/// Fills history from ingestion's log, for a store that was added late or lost its tables. When the fill has caught up,
+/// a new generation of online state is built. Responses are degraded until then.
 /// </summary>
 /// <remarks>
-/// Messages go through the recorder with the inbox entry that the bus would give them, so what comes both ways counts
-/// once. Online state is left to the rebuild: a message whose inbox row and applied ids were pruned long ago adds
-/// nothing to history, but would be counted in Redis again.
+/// Messages go through the recorder with the inbox entry that they would have on the bus, so a message that arrives
+/// both ways counts once. Online state is left to the rebuild, because a message whose inbox row and applied ids were
+/// pruned long ago adds nothing to history but would count in Redis again.
 /// </remarks>
 internal sealed partial class LogFillJob(
     LogFills fills,
@@ -43,7 +43,7 @@ internal sealed partial class LogFillJob(
             return;
         }
 
-        // Made only when needed: without a fill the address of ingestion need not be known.
+        // Resolved only when needed, so that ingestion's address is required only for a fill.
         var log = services.GetRequiredService<MessageLog>();
         var recorder = ActivatorUtilities.CreateInstance<EventRecorder>(services, online.WithoutWriting());
         await generations.MarkLostAsync(cancellation);
@@ -59,7 +59,7 @@ internal sealed partial class LogFillJob(
             (cursor, isDone) = (page.Next, page.CaughtUp);
             if (isDone)
             {
-                // A rebuild that ended just when this fill began has switched to a generation without it.
+                // A rebuild that finished just as this fill started has activated a generation without the fill's data.
                 await generations.MarkLostAsync(cancellation);
             }
 

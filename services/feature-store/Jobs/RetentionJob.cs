@@ -14,8 +14,8 @@ internal sealed partial class RetentionJob(
     : LeasedJob("retention", TimeSpan.FromHours(1), leases, logger)
 {
     /// <summary>
-    /// Days count back from the newest event of the past, or from now: a shop that was imported with its old dates, and
-    /// has no other events, keeps its last years.
+    /// Counts days back from the newest event that is not in the future. A shop that has only imported history with old
+    /// dates therefore retains its last years.
     /// </summary>
     public async Task PruneAsync(CancellationToken cancellation)
     {

@@ -6,12 +6,12 @@ using Npgsql;
 namespace Ecom.FeatureStore.Storage;
 
 /// <summary>
-/// Brings disputes and their payments together, whichever comes first: table <c>waiting_disputes</c>.
+/// Matches disputes with their payments, whichever arrives first, using the table <c>waiting_disputes</c>.
 /// </summary>
 internal static class Disputes
 {
-    // Payment and dispute can come at once on two queues: one of the two must see the other. In one order everywhere,
-    // so that two never wait for each other.
+    // A payment and its dispute can arrive concurrently on two queues, and one must see the other. Locks are always
+    // taken in the same order to avoid deadlocks.
     public static Task LockPaymentsAsync(
         NpgsqlConnection connection, string[] payments, CancellationToken cancellation) =>
         connection.ExecuteAsync(
@@ -73,7 +73,7 @@ internal static class Disputes
     }
 }
 
-/// <summary>A dispute whose payment has not come yet.</summary>
+/// <summary>A dispute whose payment has not arrived yet.</summary>
 internal sealed record WaitingDispute
 {
     public required Guid EventId { get; init; }

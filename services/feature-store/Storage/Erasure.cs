@@ -9,8 +9,8 @@ using Npgsql;
 namespace Ecom.FeatureStore.Storage;
 
 /// <summary>
-/// Forgets a customer: history, sign-ins, online state; remembers keyed hashes, so that no late message brings it
-/// back.
+/// Erases a customer's history, sign-ins and online state, and records keyed hashes so that late messages cannot
+/// restore them.
 /// </summary>
 internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased)
 {
@@ -23,7 +23,8 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         union select 'Card', card from gone where card is not null
         """;
 
-    // What a person shares with others is computed again from what is left; products keep their anonymous counts.
+    // Entities that a person shares with others are recomputed from the remaining events. Products keep their anonymous
+    // counts.
     private static readonly EntityKind[] _recomputed =
     [
         EntityKind.Session, EntityKind.Device, EntityKind.Ip, EntityKind.IpNetwork, EntityKind.Card, EntityKind.Visitor,
@@ -71,7 +72,8 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         await transaction.CommitAsync(cancellation);
     }
 
-    // Returns the entities that the events counted for. Refunds and disputes go with their order or payment.
+    // Returns the entities that the erased events affected. Refunds and disputes are erased with their order or
+    // payment.
     private async Task<IEnumerable<EntityKey>> ErasePeriodAsync(
         NpgsqlConnection connection, BrowserPeriod period, CancellationToken cancellation)
     {
@@ -97,7 +99,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         return rows.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Id));
     }
 
-    // Writers wait for the erasure's end, so nothing is added between removal and recomputation.
+    // Writers are blocked until the erasure ends, so nothing is added between removal and recomputation.
     private async Task RecomputeAsync(
         NpgsqlConnection connection, EntityKind kind, string[] ids, CancellationToken cancellation)
     {
@@ -109,7 +111,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         await online.RemoveAsync([.. ids.Select(id => new EntityKey(kind, id))], cancellation);
         if (online.Set.DefinitionsOf(kind).Count == 0)
         {
-            // Nothing is computed of them: their history, which has no index then, need not be read.
+            // This kind has no features, so its history, which then has no index, need not be read.
             return;
         }
 

@@ -10,7 +10,7 @@ internal abstract class EventColumn(string name)
 {
     public string Name => name;
 
-    /// <summary>Sets the property of an event that is being read; a null leaves it as it is.</summary>
+    /// <summary>Reads the column into an event's property. A null leaves the property unchanged.</summary>
     public abstract void Read(NpgsqlDataReader row, int ordinal, ShopEvent into);
 
     /// <summary>Writes the property into a row that is being copied.</summary>
@@ -19,11 +19,11 @@ internal abstract class EventColumn(string name)
     /// <summary>The property of many events, as an array.</summary>
     public abstract NpgsqlParameter ToArray(IEnumerable<ShopEvent> events);
 
-    /// <summary>A column that holds a property as it is.</summary>
+    /// <summary>Creates a column that stores a property unchanged.</summary>
     public static EventColumn Of<T>(string name, Expression<Func<ShopEvent, T>> property) =>
         Of(name, property, value => value, value => value);
 
-    /// <summary>A column that holds a property in another form.</summary>
+    /// <summary>Creates a column that stores a property in a converted form.</summary>
     public static EventColumn Of<T, TStored>(
         string name, Expression<Func<ShopEvent, T>> property, Func<T, TStored> store, Func<TStored, T> restore)
     {

@@ -6,16 +6,16 @@ using NpgsqlTypes;
 
 namespace Ecom.FeatureStore.Storage;
 
-/// <summary>Reads the event history, streamed.</summary>
+/// <summary>Streams the event history.</summary>
 internal sealed class EventHistory(NpgsqlDataSource database)
 {
     private const string IsWanted = "kind = any($1) and (at >= $2 or kind = 'CustomerIdentified')";
 
-    /// <summary>Events of some kinds before an instant and not before another, ordered by time, id and line.</summary>
-    /// <param name="kinds">The kinds.</param>
-    /// <param name="from">First instant that counts; identifications count from the beginning.</param>
-    /// <param name="before">First instant that does not.</param>
-    /// <param name="cancellation">Ends the stream.</param>
+    /// <summary>Streams the events of the given kinds in a time range, ordered by time, id and line.</summary>
+    /// <param name="kinds">The event kinds.</param>
+    /// <param name="from">The start of the range, inclusive. Identifications are included regardless of it.</param>
+    /// <param name="before">The end of the range, exclusive.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     public async IAsyncEnumerable<ShopEvent> EventsAsync(
         IEnumerable<ShopEventKind> kinds,
         DateTimeOffset from,
@@ -46,7 +46,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
         await WriterLock.HoldAsync(connection, cancellation);
     }
 
-    /// <summary>How many events <see cref="MessagesAsync"/> gives in all.</summary>
+    /// <summary>Counts the events that <see cref="MessagesAsync"/> returns.</summary>
     public async Task<long> CountAsync(
         IEnumerable<ShopEventKind> kinds, DateTimeOffset from, CancellationToken cancellation)
     {
@@ -54,7 +54,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
         return (long)(await command.ExecuteScalarAsync(cancellation))!;
     }
 
-    /// <summary>What was recorded since a position, message by message, in no stated order.</summary>
+    /// <summary>Streams the messages recorded since a position, in no particular order.</summary>
     public IAsyncEnumerable<RecordedMessage> MessagesSinceAsync(long position, CancellationToken cancellation)
     {
         var command = database.CreateCommand($"""
@@ -67,16 +67,16 @@ internal sealed class EventHistory(NpgsqlDataSource database)
         return GroupMessagesAsync(command, cancellation);
     }
 
-    /// <summary>History message by message, in the order of their ids.</summary>
+    /// <summary>Streams history as messages, ordered by id.</summary>
     /// <remarks>
-    /// In pages, with nothing open in between: one long query would sort all history first, and keep PostgreSQL from
-    /// cleaning up any table until it ends. What is recorded meanwhile may be included.
+    /// It reads in pages and holds nothing open in between. One long query would sort all history first and block
+    /// vacuuming of every table until it ends. Events recorded in the meantime may be included.
     /// </remarks>
     /// <param name="kinds">The kinds of events.</param>
-    /// <param name="from">First instant that counts; identifications count from the beginning.</param>
-    /// <param name="after">The message before the first; an empty id begins.</param>
-    /// <param name="page">Events that are read at once, and the rest of the last message.</param>
-    /// <param name="cancellation">Ends the stream.</param>
+    /// <param name="from">The start of the range, inclusive. Identifications are included regardless of it.</param>
+    /// <param name="after">The message id to continue after, or an empty id to start at the beginning.</param>
+    /// <param name="page">The number of events per page. The last message of a page is always read completely.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     public async IAsyncEnumerable<RecordedMessage> MessagesAsync(
         IEnumerable<ShopEventKind> kinds,
         DateTimeOffset from,
@@ -90,7 +90,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
                 select message_id from shop_events where message_id > @after order by message_id offset @page limit 1))
             """;
 
-        // "is true" keeps the planner from the index on kinds, which would be read whole for each page.
+        // "is true" stops the planner from using the index on kinds, which would be scanned in full for each page.
         var sql = $"""
             select {EventRow.Columns}
             from shop_events
@@ -114,7 +114,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
         }
     }
 
-    /// <summary>The history of some entities of one kind, message by message, in the open transaction.</summary>
+    /// <summary>Streams the messages of the given entities of one kind, in the open transaction.</summary>
     public static IAsyncEnumerable<RecordedMessage> MessagesOfAsync(
         NpgsqlConnection connection, EntityKind kind, IReadOnlyList<string> ids, CancellationToken cancellation)
     {
@@ -146,7 +146,7 @@ internal sealed class EventHistory(NpgsqlDataSource database)
             sql, new { Before = before.UtcDateTime }, cancellation, timeoutSeconds: 0);
     }
 
-    /// <summary>The entities of a kind that were seen last, at most a number of them.</summary>
+    /// <summary>Returns a limited number of recently seen entities of a kind.</summary>
     public async Task<IReadOnlyList<string>> NewestEntitiesAsync(
         EntityKind kind, int count, CancellationToken cancellation)
     {

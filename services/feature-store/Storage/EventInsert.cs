@@ -14,7 +14,7 @@ internal static class EventInsert
 
     private static readonly string _copy = $"copy shop_events ({EventRow.Columns}) from stdin (format binary)";
 
-    /// <summary>Writes a few events; one that is there already stays as it is.</summary>
+    /// <summary>Inserts a few events, skipping those that already exist.</summary>
     /// <returns>The messages, with those of their events that are new.</returns>
     public static async Task<IReadOnlyList<RecordedMessage>> RunAsync(
         NpgsqlConnection connection, IReadOnlyList<RecordedMessage> messages, CancellationToken cancellation)
@@ -48,7 +48,7 @@ internal static class EventInsert
     }
 
     /// <summary>
-    /// Copies many events: half the cost, but one that is there already (under another message's id) fails all.
+    /// Bulk-copies events at half the cost. It fails entirely if one already exists under another message's id.
     /// </summary>
     public static async Task CopyAsync(
         NpgsqlConnection connection, IReadOnlyList<RecordedMessage> messages, CancellationToken cancellation)

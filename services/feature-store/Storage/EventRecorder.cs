@@ -7,16 +7,16 @@ using Npgsql;
 
 namespace Ecom.FeatureStore.Storage;
 
-/// <summary>Takes events in: inbox row, history and online state, each once.</summary>
+/// <summary>Records events exactly once in the inbox, the history and the online state.</summary>
 /// <remarks>
-/// Redis is changed before the transaction commits: a message with an inbox row is surely online. If the commit
-/// fails, the redelivery finds its id among the applied ones of each entity and changes nothing twice.
+/// Redis is updated before the transaction commits, so a message with an inbox row is always in the online state. If
+/// the commit fails, the redelivery finds its id among each entity's applied ids and changes nothing twice.
 /// </remarks>
 internal sealed class EventRecorder
 {
     private const int MostMessages = 256;
 
-    // Half of what a queue hands out at once: a backlog never waits.
+    // Half of what a queue delivers concurrently, so a backlog is never delayed.
     private const int EnoughMessages = 32;
     private static readonly TimeSpan _gathering = TimeSpan.FromMilliseconds(60);
 
@@ -38,16 +38,16 @@ internal sealed class EventRecorder
         };
     }
 
-    /// <summary>Records a message's events, together with other messages'.</summary>
+    /// <summary>Records a message's events in a batch with other messages.</summary>
     public Task RecordAsync(InboxEntry entry, IReadOnlyList<ShopEvent> events, CancellationToken cancellation) =>
         _groups.WriteAsync(new ReceivedMessage(entry, events), cancellation);
 
-    /// <summary>Records a payment, and the disputes of it that came first, together with other messages.</summary>
+    /// <summary>Records a payment and any disputes that arrived before it, in a batch with other messages.</summary>
     public Task RecordPaymentAsync(InboxEntry entry, PaymentAttempted payment, CancellationToken cancellation) =>
         _groups.WriteAsync(
             new ReceivedMessage(entry, ShopEvents.From(payment)) { PaymentId = payment.PaymentId }, cancellation);
 
-    /// <summary>Records a dispute with the entities of its payment; it waits if the payment has not come.</summary>
+    /// <summary>Records a dispute with its payment's entities, or stores it until the payment arrives.</summary>
     public Task RecordDisputeAsync(InboxEntry entry, PaymentDisputed dispute, CancellationToken cancellation) =>
         RecordAsync(
             entry,
@@ -103,7 +103,7 @@ internal sealed class EventRecorder
         }
     }
 
-    // What waited for the payments among the messages, with their entities.
+    // Takes the disputes that were waiting for these messages' payments, and gives them the payments' entities.
     private static async Task<IReadOnlyList<RecordedMessage>> TakeDisputesAsync(
         NpgsqlConnection connection, IEnumerable<ReceivedMessage> messages, CancellationToken cancellation)
     {
@@ -148,7 +148,7 @@ internal sealed class EventRecorder
         }
     }
 
-    // A month may be dropped while its events are on their way: the next attempt makes it again.
+    // A partition may be dropped while its events are in flight. The next attempt creates it again.
     private async Task<IReadOnlyList<RecordedMessage>> WriteToMonthsAsync(
         NpgsqlConnection connection, IReadOnlyList<RecordedMessage> messages, CancellationToken cancellation)
     {
@@ -163,8 +163,8 @@ internal sealed class EventRecorder
         }
     }
 
-    // The inbox forgets after some weeks: a fill from the log then meets messages that it no longer knows. One
-    // among several whose events are there fails the copy; the group is then written message by message.
+    // The inbox is pruned after a few weeks, so a log fill can meet messages that it no longer knows. One such message
+    // fails the bulk copy, and the batch is then written message by message.
     private static async Task<IReadOnlyList<RecordedMessage>> WriteAsync(
         NpgsqlConnection connection, IReadOnlyList<RecordedMessage> messages, CancellationToken cancellation)
     {
@@ -177,7 +177,7 @@ internal sealed class EventRecorder
         return messages;
     }
 
-    /// <summary>Messages without what belongs to erased customers.</summary>
+    /// <summary>Returns the messages without the events of erased customers.</summary>
     public async Task<IReadOnlyList<RecordedMessage>> WithoutErasedAsync(
         NpgsqlConnection connection, IReadOnlyList<RecordedMessage> messages, CancellationToken cancellation)
     {
@@ -198,7 +198,7 @@ internal sealed class EventRecorder
     private static DateTimeOffset TimeOf(ShopEvent shopEvent) =>
         DateTimeOffset.FromUnixTimeMilliseconds(shopEvent.AtMs);
 
-    // What another customer does in a browser that an erased one shared is still theirs; the browser's id is forgotten.
+    // Another customer's events on an erased customer's browser are retained, but without the browser's id.
     private static IEnumerable<ShopEvent> Without(ErasedSet gone, ShopEvent shopEvent) =>
         (shopEvent.Customer, shopEvent.Anonymous) switch
         {
@@ -212,13 +212,13 @@ internal sealed class EventRecorder
     private static IReadOnlyList<RecordedMessage> Messages(InboxEntry entry, IReadOnlyList<ShopEvent> events) =>
         [new RecordedMessage(entry.MessageId, events)];
 
-    // These belong to the owner of their order or payment, whatever their own time is.
+    // These belong to the owner of their order or payment, regardless of their own time.
     private static bool IsFollowUp(ShopEvent shopEvent) =>
         shopEvent.Kind is ShopEventKind.OrderRefunded or ShopEventKind.ProductReturned or ShopEventKind.PaymentDisputed;
 
     private sealed record ReceivedMessage(InboxEntry Entry, IReadOnlyList<ShopEvent> Events)
     {
-        /// <summary>The payment that it is; null if it is something else.</summary>
+        /// <summary>The payment's id, or null if the message is not a payment.</summary>
         public string? PaymentId { get; init; }
     }
 }

@@ -4,12 +4,12 @@ using Npgsql;
 
 namespace Ecom.FeatureStore.Storage;
 
-/// <summary>Shop events as rows of <c>shop_events</c>.</summary>
+/// <summary>Maps shop events to and from rows of <c>shop_events</c>.</summary>
 internal static class EventRow
 {
     private static readonly string[] _kinds = Enum.GetNames<ShopEventKind>();
 
-    /// <summary>The one list of what is stored of an event: reading, inserting and copying follow it.</summary>
+    /// <summary>The single list of stored event columns, used for reading, inserting and copying.</summary>
     public static readonly ImmutableArray<EventColumn> Stored =
     [
         EventColumn.Of("id", e => e.Id),
@@ -54,7 +54,7 @@ internal static class EventRow
         EventColumn.Of("takes_back", e => e.TakesBack),
     ];
 
-    /// <summary>The message's id, then what is stored of the event: the order that rows are read in.</summary>
+    /// <summary>The message id followed by the event's columns, in the order in which rows are read.</summary>
     public static readonly string Columns = $"message_id, {string.Join(", ", Stored.Select(column => column.Name))}";
 
     public static Guid MessageId(NpgsqlDataReader row) => row.GetGuid(0);

@@ -5,16 +5,17 @@ using Npgsql;
 
 namespace Ecom.FeatureStore.Storage;
 
-/// <summary>Writes and compares generations while events are being written.</summary>
+/// <summary>Fills and compares generations while live events are being written.</summary>
 internal sealed class GenerationWriter(
     NpgsqlDataSource database, EventRecorder recorder, OnlineFeatures online, RedisEpoch epochs)
 {
-    // Whoever reads meanwhile waits behind so many.
+    // A concurrent read waits behind at most this many writes.
     private const int EntitiesAtOnce = 500;
 
-    /// <summary>Puts recorded messages into one generation.</summary>
+    /// <summary>Applies recorded messages to one generation.</summary>
     /// <remarks>
-    /// An erasure waits for this, or was committed before it: what was read before the erasure does not come back.
+    /// An erasure either waits for this or has already committed, so data that was read before the erasure cannot
+    /// reappear.
     /// </remarks>
     public async Task FillAsync(
         RedisFeatureStore store, IReadOnlyList<RecordedMessage> messages, CancellationToken cancellation)
@@ -30,7 +31,7 @@ internal sealed class GenerationWriter(
         }
     }
 
-    /// <summary>Compares entities of two generations while nobody writes.</summary>
+    /// <summary>Compares entities in two generations while writes are blocked.</summary>
     public async Task<(int Compared, IReadOnlyList<EntityKey> Differing)> CompareAsync(
         int active, int building, int limit, CancellationToken cancellation)
     {

@@ -6,7 +6,7 @@ using NpgsqlTypes;
 
 namespace Ecom.FeatureStore.Storage;
 
-/// <summary>History for training: who did what with which product, and what was ordered.</summary>
+/// <summary>Reads product interactions and orders from history for training.</summary>
 internal sealed class InteractionHistory(NpgsqlDataSource database)
 {
     /// <summary>Each order, followed by its lines, from <c>$1</c> and before <c>$2</c>.</summary>
@@ -48,12 +48,12 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
 
     private const double GoodRating = 3;
 
-    // A range without end would keep events with clocks that run ahead; nothing is dated later than this.
+    // The end of an open range. It includes events from clocks that run ahead, and no event is dated later.
     private static readonly DateTimeOffset _end = new(9999, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     /// <summary>
-    /// View, click 1, wish 2, cart 3, purchase 5; a review counts 3 to 5 as it rates, and 0 below that: a dislike.
-    /// Other events say nothing of liking.
+    /// Returns an interaction's weight: 1 for a view or click, 2 for a wish, 3 for a cart and 5 for a purchase. A
+    /// review has its rating from 3 to 5, and 0 (a dislike) below that. Other events indicate no preference.
     /// </summary>
     public static double WeightOf(ShopEventKind kind, double? rating) =>
         rating is null ? _weights[kind] : rating >= GoodRating ? rating.Value : 0;
@@ -63,7 +63,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
         DateTimeOffset? after, DateTimeOffset? before, CancellationToken cancellation) =>
         ReadAsync(_weights.Keys, after, before, cancellation);
 
-    /// <summary>Those of them that rate a product.</summary>
+    /// <summary>Streams only the interactions that rate a product.</summary>
     public IAsyncEnumerable<InteractionRow> RatingsAsync(
         DateTimeOffset? after, DateTimeOffset? before, CancellationToken cancellation) =>
         ReadAsync([ShopEventKind.ProductReviewed], after, before, cancellation);
@@ -151,7 +151,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
         return command;
     }
 
-    /// <summary>The row of an order, without its lines.</summary>
+    /// <summary>Reads an order's row, without its lines.</summary>
     private static OrderRow ReadOrder(NpgsqlDataReader row)
     {
         var customer = row.IsDBNull(3) ? null : row.GetString(3);
@@ -169,7 +169,7 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
         };
     }
 
-    /// <summary>The row of a product that was bought.</summary>
+    /// <summary>Reads the row of an order line.</summary>
     private static OrderRowLine ReadOrderLine(NpgsqlDataReader row) => new()
     {
         ProductId = row.GetString(7),
@@ -181,10 +181,12 @@ internal sealed class InteractionHistory(NpgsqlDataSource database)
     };
 }
 
-/// <summary>One thing that a customer or visitor did with a product; a line of the NDJSON answer.</summary>
+/// <summary>One interaction of a customer or visitor with a product, as a line of the NDJSON response.</summary>
 internal sealed record InteractionRow
 {
-    /// <summary>Known customer; also of an anonymous event whose browser is known by now.</summary>
+    /// <summary>
+    /// The customer's id. It is also set for an anonymous event whose browser has since been linked to a customer.
+    /// </summary>
     public string? CustomerId { get; init; }
 
     /// <summary>Anonymous id; null when the customer is known.</summary>
@@ -195,7 +197,10 @@ internal sealed record InteractionRow
     /// <summary>Kind of event, for example "ProductViewed" or "ProductBought".</summary>
     public required string Kind { get; init; }
 
-    /// <summary>How much the event says of liking: see <see cref="InteractionHistory.WeightOf"/>.</summary>
+    /// <summary>
+    /// How strongly the event indicates a preference: 1 for a view or click, 2 for a wish, 3 for a cart and 5 for a
+    /// purchase. A review has its rating, or 0 below 3. See <see cref="InteractionHistory.WeightOf"/>.
+    /// </summary>
     public required double Weight { get; init; }
 
     /// <summary>1 to 5; null if it is not a review.</summary>
@@ -204,7 +209,7 @@ internal sealed record InteractionRow
     public required DateTimeOffset At { get; init; }
 }
 
-/// <summary>One order; a line of the NDJSON answer.</summary>
+/// <summary>One order, as a line of the NDJSON response.</summary>
 internal sealed record OrderRow
 {
     public required string OrderId { get; init; }
@@ -218,16 +223,16 @@ internal sealed record OrderRow
     /// <summary>Order total, minor units of the base currency.</summary>
     public required long Amount { get; init; }
 
-    /// <summary>Whether it was cancelled before the end of the asked range.</summary>
+    /// <summary>Whether the order was cancelled before the end of the requested range.</summary>
     public required bool Cancelled { get; init; }
 
     /// <summary>
-    /// What went back before the end of the asked range, minor units of the base currency. A refund that names no order
-    /// is one of the customer's last order before it.
+    /// The amount refunded before the end of the requested range, in minor units of the base currency. A refund without
+    /// an order id is attributed to the customer's last order before it.
     /// </summary>
     public required long Refunded { get; init; }
 
-    /// <summary>Codes of the whole order, with commas between them; absent if there was none.</summary>
+    /// <summary>The order's coupon codes, separated by commas. Absent if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Coupon { get; init; }
 
@@ -245,15 +250,15 @@ internal sealed record OrderRowLine
     /// <summary>Units times price, minor units of the base currency.</summary>
     public required long Amount { get; init; }
 
-    /// <summary>Units times list price, minor units of the base currency; absent if the shop stated none.</summary>
+    /// <summary>The units times the list price, in minor units of the base currency. Absent if not provided.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? ListAmount { get; init; }
 
-    /// <summary>What the units cost the shop, minor units of the base currency; absent if it did not say.</summary>
+    /// <summary>The shop's cost of the units, in minor units of the base currency. Absent if not provided.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? Cost { get; init; }
 
-    /// <summary>Code that lowered the price; absent if there was none.</summary>
+    /// <summary>The coupon code applied to the line. Absent if there is none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Coupon { get; init; }
 }

@@ -9,10 +9,10 @@ internal sealed record LogFill
     /// <summary>The sequence number of the fill.</summary>
     public required int Fill { get; init; }
 
-    /// <summary>Where the next page begins; null at the beginning of the log.</summary>
+    /// <summary>The cursor of the next page, or null at the start of the log.</summary>
     public string? Cursor { get; init; }
 
-    /// <summary>Messages read so far, those known already included.</summary>
+    /// <summary>The number of messages read so far, including those that were already known.</summary>
     public required long Messages { get; init; }
 
     /// <summary>Whether the end of the log has been reached.</summary>
@@ -23,10 +23,10 @@ internal sealed record LogFill
     public required DateTimeOffset ChangedAt { get; init; }
 }
 
-/// <summary>Table <c>log_fills</c>; one fill is open at a time.</summary>
+/// <summary>Tracks log fills in the table <c>log_fills</c>. Only one fill is open at a time.</summary>
 internal sealed class LogFills(NpgsqlDataSource database)
 {
-    /// <summary>Begins a fill; nothing if one is open.</summary>
+    /// <summary>Starts a fill, unless one is already open.</summary>
     public async Task BeginAsync(CancellationToken cancellation)
     {
         const string Sql = "insert into log_fills default values on conflict do nothing";
@@ -34,11 +34,11 @@ internal sealed class LogFills(NpgsqlDataSource database)
         await database.ExecuteAsync(Sql, null, cancellation);
     }
 
-    /// <summary>The newest one; null if there was none.</summary>
+    /// <summary>Returns the newest fill, or null if there is none.</summary>
     public async Task<LogFill?> FindNewestAsync(CancellationToken cancellation) =>
         await ListAsync(cancellation) is [var newest, ..] ? newest : null;
 
-    /// <summary>The newest ten, newest first.</summary>
+    /// <summary>Lists the ten newest fills, newest first.</summary>
     public async Task<IReadOnlyList<LogFill>> ListAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -51,7 +51,7 @@ internal sealed class LogFills(NpgsqlDataSource database)
         return await database.QueryAsync<LogFill>(Sql, null, cancellation);
     }
 
-    /// <summary>Notes how far a fill has come.</summary>
+    /// <summary>Records a fill's progress.</summary>
     public async Task AdvanceAsync(
         int fill, string? cursor, int messages, bool done, CancellationToken cancellation)
     {

@@ -6,17 +6,18 @@ using Npgsql;
 namespace Ecom.FeatureStore.Storage;
 
 /// <summary>
-/// The monthly partitions of <c>shop_events</c>: made before their first event is written, dropped when all are old.
+/// Manages the monthly partitions of <c>shop_events</c>. Each is created before its first event is written and dropped
+/// when all its events have expired.
 /// </summary>
 internal sealed class Months(NpgsqlDataSource database, TimeProvider clock)
 {
     private const string NameFormat = "yyyy_MM";
 
-    // Another replica may drop a month: what is known is looked up again from time to time.
+    // Another replica may drop a partition, so cached entries expire.
     private static readonly TimeSpan _trusted = TimeSpan.FromMinutes(1);
     private readonly ConcurrentDictionary<DateOnly, DateTimeOffset> _known = new();
 
-    /// <summary>Makes what is missing, on a connection of its own. Call it before the writing transaction.</summary>
+    /// <summary>Creates missing partitions on a separate connection. Call it before the writing transaction.</summary>
     public async Task EnsureAsync(IEnumerable<DateTimeOffset> times, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
@@ -32,10 +33,10 @@ internal sealed class Months(NpgsqlDataSource database, TimeProvider clock)
         }
     }
 
-    /// <summary>Looks up all months again before the next events are written.</summary>
+    /// <summary>Clears the cache, so that partitions are checked again before the next write.</summary>
     public void Forget() => _known.Clear();
 
-    /// <summary>Time of the newest event until an instant; null if there is none.</summary>
+    /// <summary>Returns the time of the newest event up to an instant, or null if there is none.</summary>
     public async Task<DateTimeOffset?> FindNewestAsync(DateTimeOffset until, CancellationToken cancellation)
     {
         return await database.QuerySingleAsync<DateTime?>(

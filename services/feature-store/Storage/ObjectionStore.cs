@@ -24,12 +24,12 @@ internal sealed class ObjectionStore
         _groups = new(MaxMessages, WriteAsync);
     }
 
-    /// <summary>Stores what a message says about profiling. Repeats and the order of messages do not matter.</summary>
+    /// <summary>Stores a message's profiling consent. Duplicates and message order do not matter.</summary>
     public Task RecordAsync(CustomerIdentified message, CancellationToken cancellation) => Task.WhenAll(
         message.Consents.Where(consent => consent.Purpose == "profiling")
             .Select(consent => _groups.WriteAsync((message.CustomerId, consent), cancellation)));
 
-    /// <summary>The rows that belong neither to a customer who objects nor to one of their browsers.</summary>
+    /// <summary>Filters out the rows of customers who object and of their browsers.</summary>
     public async IAsyncEnumerable<TRow> FilterAsync<TRow>(
         IAsyncEnumerable<TRow> rows,
         Func<TRow, (string? Customer, string? Browser)> ownerOf,
@@ -47,7 +47,9 @@ internal sealed class ObjectionStore
         }
     }
 
-    /// <summary>The ids that get no training row. Other kinds are sums, or serve fraud prevention.</summary>
+    /// <summary>
+    /// Returns the ids to exclude from training rows. Other entity kinds are aggregates or serve fraud prevention.
+    /// </summary>
     public async Task<HashSet<string>> ReadExcludedAsync(EntityKind kind, CancellationToken cancellation)
     {
         const string Customers = "select customer from profiling_consents where not granted";

@@ -4,17 +4,19 @@ using Npgsql;
 
 namespace Ecom.FeatureStore.Storage;
 
-/// <summary>What happened to entities after an instant: labels of training rows.</summary>
+/// <summary>Computes the labels of training rows from what happened to entities after an instant.</summary>
 internal sealed class TrainingLabels(NpgsqlDataSource database)
 {
-    /// <summary>Events and their amounts in <c>[at, at + window)</c> of each row, as far as they are known.</summary>
-    /// <param name="kind">What the ids are of.</param>
+    /// <summary>Counts the known events in <c>[at, at + window)</c> of each row and sums their amounts.</summary>
+    /// <param name="kind">The kind of entity that the ids refer to.</param>
     /// <param name="ids">Id of each row.</param>
     /// <param name="instants">Instant of each row.</param>
-    /// <param name="events">The kinds that count.</param>
-    /// <param name="window">How far a label looks.</param>
-    /// <param name="knownBefore">Events from then on are not known yet; null knows all.</param>
-    /// <param name="cancellation">Ends the query.</param>
+    /// <param name="events">The event kinds to include.</param>
+    /// <param name="window">The length of the label window.</param>
+    /// <param name="knownBefore">
+    /// Events at or after this instant are treated as unknown. If it is null, all events are used.
+    /// </param>
+    /// <param name="cancellation">The cancellation token.</param>
     /// <returns>Count and sum for each row, in the order of the rows.</returns>
     public async Task<(long Count, long Sum)[]> ReadAsync(
         EntityKind kind,

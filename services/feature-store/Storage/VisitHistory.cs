@@ -4,7 +4,7 @@ using Npgsql;
 
 namespace Ecom.FeatureStore.Storage;
 
-/// <summary>An hour in which a known customer was in the shop; a line of the NDJSON answer.</summary>
+/// <summary>An hour in which a known customer visited the shop, as a line of the NDJSON response.</summary>
 internal sealed record VisitRow
 {
     public required string CustomerId { get; init; }
@@ -13,24 +13,25 @@ internal sealed record VisitRow
     public required DateTimeOffset At { get; init; }
 
     /// <summary>
-    /// When it was known whose visit it was: later than the hour where somebody signed in later in the same browser.
+    /// When the visit could first be attributed to the customer. It is later than the hour if the customer signed in on
+    /// that browser afterwards.
     /// </summary>
     public required DateTimeOffset KnownAt { get; init; }
 
-    /// <summary>Products looked at.</summary>
+    /// <summary>The number of product views.</summary>
     public required int Views { get; init; }
 
-    /// <summary>Products put into the cart.</summary>
+    /// <summary>The number of products added to the cart.</summary>
     public required int Carts { get; init; }
 
     /// <summary>The number of searches.</summary>
     public required int Searches { get; init; }
 }
 
-/// <summary>Who was in the shop when, for training: each hour as it was known at any later instant.</summary>
+/// <summary>Reads customers' visits by hour for training, with the time at which each became known.</summary>
 internal sealed class VisitHistory(NpgsqlDataSource database)
 {
-    // An anonymous visit is known to be its owner's from their first sign-in on that browser.
+    // An anonymous visit is attributed to its owner from their first sign-in on that browser.
     private const string ByHour = """
         with links as (
             select anonymous, customer, min(at) as at, count(*) over (partition by anonymous) > 1 as shared
@@ -65,7 +66,7 @@ internal sealed class VisitHistory(NpgsqlDataSource database)
         }.Select(kind => kind.ToString()),
     ];
 
-    /// <summary>Visits since an instant, oldest first; all if there is none.</summary>
+    /// <summary>Streams the visits since an instant, or all visits if it is null, oldest first.</summary>
     public async IAsyncEnumerable<VisitRow> ReadAsync(
         DateTimeOffset? after, [EnumeratorCancellation] CancellationToken cancellation)
     {

@@ -4,8 +4,9 @@ using Npgsql;
 namespace Ecom.FeatureStore.Storage;
 
 /// <summary>
-/// Writers of events share it. An erasure holds it alone, so that no event of the erased customer slips in during the
-/// deletion; a rebuild takes it once before it reads history, so that no writer still under way is missed.
+/// The advisory lock that event writers share. An erasure holds it exclusively, so that no event of the erased customer
+/// is written during the deletion. A rebuild takes it once before reading history, so that it misses no write in
+/// flight.
 /// </summary>
 internal static class WriterLock
 {

@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Forecasting.Consumers;
 
-/// <summary>Keeps what others sell products for. Idempotent: of one day the last observation counts.</summary>
+/// <summary>Stores competitors' prices. It is idempotent, because the last observation of a day wins.</summary>
 internal sealed class MarketPriceObservedConsumer(MarketPriceStore market) : IConsumer<MarketPriceObserved>
 {
     public Task Consume(ConsumeContext<MarketPriceObserved> context) =>

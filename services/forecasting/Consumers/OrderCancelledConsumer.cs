@@ -4,7 +4,7 @@ using MassTransit;
 
 namespace Ecom.Forecasting.Consumers;
 
-/// <summary>Takes a void order out of the demand, whichever of the two messages comes first.</summary>
+/// <summary>Removes a cancelled order from the demand, regardless of which of the two messages arrives first.</summary>
 internal sealed class OrderCancelledConsumer(SalesStore sales) : IConsumer<OrderCancelled>
 {
     public Task Consume(ConsumeContext<OrderCancelled> context) =>

@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.Forecasting.Consumers;
 
-/// <summary>Adds what was sold; robots count nothing. Idempotent: order and product are the key.</summary>
+/// <summary>Records sales, ignoring bots. It is idempotent, because order and product form the key.</summary>
 [Gathered(InBundles = true)]
 internal sealed class OrderPlacedConsumer(SalesStore sales) : IConsumer<OrderPlaced>
 {

@@ -4,7 +4,9 @@ using MassTransit;
 
 namespace Ecom.Forecasting.Consumers;
 
-/// <summary>Keeps name, price, stock and days of sale. Idempotent: the highest version wins.</summary>
+/// <summary>
+/// Stores a product's name, price, stock and availability dates. The highest version wins, so it is idempotent.
+/// </summary>
 internal sealed class ProductChangedConsumer(StockStore stock, ForecastStore forecasts) : IConsumer<ProductChanged>
 {
     public async Task Consume(ConsumeContext<ProductChanged> context)

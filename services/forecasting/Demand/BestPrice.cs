@@ -2,19 +2,19 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What a list price must keep to.</summary>
-/// <param name="MostChange">Share by which it may differ from today's.</param>
-/// <param name="LeastMargin">Share of the price that must be left after what the unit costs.</param>
-/// <param name="MostUnits">Units that may be sold over the days of the forecast; null is no limit.</param>
-/// <param name="Step">Prices are multiples of it, minor units.</param>
+/// <summary>The constraints on a list price.</summary>
+/// <param name="MostChange">The maximum relative change from today's price.</param>
+/// <param name="LeastMargin">The minimum margin, as a share of the price.</param>
+/// <param name="MostUnits">The maximum number of units sold over the forecast horizon, or null for no limit.</param>
+/// <param name="Step">The price increment, in minor units.</param>
 internal sealed record PriceLimits(double MostChange, double LeastMargin, int? MostUnits, long Step);
 
-/// <summary>Looks for the list price with the greatest expected margin.</summary>
+/// <summary>Finds the list price with the highest expected margin.</summary>
 internal static class BestPrice
 {
     private const int MostTried = 2_000;
 
-    /// <returns>Of equally good prices the one nearest to today's; null if none keeps to the limits.</returns>
+    /// <returns>The best price, or null if none meets the limits. Ties go to the price closest to today's.</returns>
     public static BestPriceAnswer? Find(WhatIf whatIf, ProductForecast forecast, long today, PriceLimits limits)
     {
         double[] usual = [.. forecast.Discounts.Select(off => 1 - off)];
@@ -39,7 +39,7 @@ internal static class BestPrice
             : null;
     }
 
-    // Where there are too many to try, today's and both ends are still among them.
+    // If there are too many prices to try, today's price and both ends are still included.
     private static IEnumerable<long> PricesAround(long today, PriceLimits limits)
     {
         var low = (long)Math.Ceiling(today * (1 - (decimal)limits.MostChange) / limits.Step);
@@ -55,7 +55,7 @@ internal static class BestPrice
 }
 
 /// <summary>
-/// The price with the greatest expected margin, minor units of the base currency, compared with today's.
+/// The price with the highest expected margin, compared with today's. Amounts are in minor units of the base currency.
 /// </summary>
 /// <param name="ProductId">The product's id.</param>
 /// <param name="PriceToday">The current list price, in minor units of the base currency.</param>

@@ -5,23 +5,23 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>Forecasts products by the service's options.</summary>
+/// <summary>Forecasts the demand for a product using the service's options.</summary>
 internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
 {
     private const int PlainDays = 56;
 
-    // What a planner's spreadsheet would say.
+    // The baseline: the simple mean that a planner's spreadsheet would use.
     private readonly RecentMean _plain = new(7, PlainDays);
     private readonly DemandRecipe _recipe = new(options.Value.HorizonDays, options.Value.BacktestOrigins);
 
-    /// <summary>Last days that back-tests forecast.</summary>
+    /// <summary>The number of most recent days that back-tests evaluate.</summary>
     public int JudgedDays => _recipe.JudgedDays;
 
-    /// <param name="product">What is known of the product.</param>
-    /// <param name="shop">What is known of the shop.</param>
-    /// <param name="known">What was learnt from all products.</param>
-    /// <param name="origin">Last day that the forecast knows.</param>
-    /// <param name="now">When it is made.</param>
+    /// <param name="product">The product's history.</param>
+    /// <param name="shop">The shop's history.</param>
+    /// <param name="known">The models learnt from all products.</param>
+    /// <param name="origin">The last day of data that the forecast uses.</param>
+    /// <param name="now">The time of the forecast.</param>
     public ProductForecast Forecast(
         ProductHistory product, ShopDays shop, ShopKnowledge known, DateOnly origin, DateTimeOffset now)
     {
@@ -94,8 +94,8 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
     }
 
     /// <summary>
-    /// What a forecast says of the corrected days that it reaches, with and without the correction. The last forecast
-    /// before a correction begins counts; of one that was made later, the first.
+    /// Returns the corrections within a forecast's horizon, with the forecast units with and without each. The last
+    /// forecast before a correction starts is used. For a correction made after its start, the first forecast is used.
     /// </summary>
     public static IEnumerable<Correction> Corrected(ProductHistory product, ProductForecast forecast) =>
         product.Corrections
@@ -115,7 +115,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
                 };
             });
 
-    // What a unit will be sold for on average.
+    // Returns the average expected selling price of a unit.
     private static long? PriceOf(ProductPrices prices, double[] units, double[] ratios)
     {
         var sold = units.Sum();
@@ -123,7 +123,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
         return prices.Price is { } price ? (long)Math.Round(price * share) : null;
     }
 
-    // Days of demand that cost least to order at a time; null if too little is known to say.
+    // Returns the economic order quantity in days of demand, or null if costs or demand are unknown.
     private int? EconomicDays(ProductHistory product)
     {
         var units = product.Series.Units;

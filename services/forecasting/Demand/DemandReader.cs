@@ -6,19 +6,19 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What is known of the shop as a whole.</summary>
+/// <summary>The daily data of the shop as a whole.</summary>
 /// <param name="Lines">Order lines by day.</param>
-/// <param name="Calendar">When what was on sale, and will be.</param>
+/// <param name="Calendar">The past and planned discounts.</param>
 internal sealed record ShopDays(IReadOnlyDictionary<DateOnly, long> Lines, SalesCalendar Calendar)
 {
-    /// <summary>When the shop sells otherwise than usual.</summary>
+    /// <summary>The days on which the shop's sales differ from usual.</summary>
     public EventCalendar Events { get; init; } = EventCalendar.None;
 
-    /// <summary>Units that four in five of its order lines have at most.</summary>
+    /// <summary>The 80th percentile of the units in an order line.</summary>
     public int UsualUnits { get; init; } = 1;
 }
 
-/// <summary>Reads the demand of all products that sell, batch by batch, by product id.</summary>
+/// <summary>Reads the demand of all active products in batches, ordered by product ID.</summary>
 internal sealed class DemandReader(
     SalesStore sales,
     StockStore stock,
@@ -30,19 +30,19 @@ internal sealed class DemandReader(
     Shop shop,
     IOptions<ForecastingOptions> options)
 {
-    /// <summary>Most products that are read at once.</summary>
+    /// <summary>The maximum number of products in a batch.</summary>
     public const int BatchSize = 200;
 
     private string HolidaysOf => options.Value.Holidays is { Length: > 0 } own ? own : shop.Description.Country;
 
-    /// <summary>The shop as far back as forecasts look.</summary>
+    /// <summary>Reads the shop's data for the full history window.</summary>
     /// <param name="origin">Last day.</param>
-    /// <param name="cancellation">Stops the queries.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task<ShopDays> ReadShopAsync(DateOnly origin, CancellationToken cancellation) => new(
         await sales.ReadLinesByDayAsync(FirstDay(origin), origin, cancellation),
         await prices.ReadCalendarAsync(FirstDay(origin), origin, cancellation))
     {
-        // What was entered for a day comes before what the country says.
+        // Manually entered events take precedence over public holidays.
         Events = new EventCalendar(
         [
             .. await events.ReadAsync(FirstDay(origin), 0, int.MaxValue, cancellation),
@@ -51,22 +51,26 @@ internal sealed class DemandReader(
         UsualUnits = await sales.ReadUsualUnitsAsync(FirstDay(origin), origin, cancellation),
     };
 
-    /// <summary>Whole days only, as learning needs them.</summary>
+    /// <summary>Reads complete days only, as required for learning.</summary>
     /// <param name="after">Products after this id.</param>
-    /// <param name="origin">Last day of every series.</param>
-    /// <param name="shop">The whole shop.</param>
-    /// <param name="cancellation">Stops the queries.</param>
+    /// <param name="origin">The last day of every series.</param>
+    /// <param name="shop">The shop's daily data.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadAsync(
         string after, DateOnly origin, ShopDays shop, CancellationToken cancellation) =>
         ReadAsync(after, WindowOf(origin, origin, shop), shop, cancellation);
 
-    /// <summary>The same with what the day after the origin has sold so far, and the products that began on it.
+    /// <summary>
+    /// Reads the demand including the sales so far on the day after the origin, and the products that first sold on
+    /// that day.
     /// </summary>
     public IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadWithTodayAsync(
         string after, DateOnly origin, ShopDays shop, CancellationToken cancellation) =>
         ReadAsync(after, WindowOf(origin, origin.AddDays(1), shop), shop, cancellation);
 
-    /// <summary>Those of some products that sell, with what the day after the origin has sold so far.</summary>
+    /// <summary>
+    /// Reads the given products if they are active, including the sales so far on the day after the origin.
+    /// </summary>
     public async Task<IReadOnlyList<ProductHistory>> ReadAsync(
         string[] productIds, DateOnly origin, ShopDays shop, CancellationToken cancellation)
     {
@@ -98,7 +102,8 @@ internal sealed class DemandReader(
 
         ProductHistory HistoryOf(ProductSales product)
         {
-            // A product that began today has no other day: it is forecast as it will be tomorrow if it sells no more.
+            // A product that first sold today has no other day. It is forecast as it will be tomorrow if it sells
+            // nothing more.
             var (id, last) = (product.ProductId, product.Days[0] > origin ? window.To : origin);
             return new ProductHistory(
                 product,

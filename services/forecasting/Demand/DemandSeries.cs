@@ -4,12 +4,12 @@ using Ecom.Forecasting.Storage;
 namespace Ecom.Forecasting.Demand;
 
 /// <summary>
-/// The demand of one product, day by day: 0 where nobody bought, but not where there was nothing to buy. With it, what
-/// the whole shop sold on these days.
+/// The daily demand for one product, with the shop's sales on the same days. A day without sales is 0 unless the
+/// product was out of stock.
 /// </summary>
 /// <remarks>
-/// Of a time without stock whole weeks are left out, so that weekdays keep their distance; the days that remain get
-/// what was sold on that weekday before.
+/// Full weeks of a stock-out are removed, so that weekdays stay aligned. The remaining stock-out days are filled with
+/// earlier sales on the same weekday.
 /// </remarks>
 /// <param name="Units">Units of each day.</param>
 /// <param name="Orders">Orders of the product on the same days.</param>
@@ -21,7 +21,9 @@ internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Sh
     /// <param name="stockOuts">When it was out of stock.</param>
     /// <param name="shop">Order lines of the whole shop by day.</param>
     /// <param name="origin">Last day of the series.</param>
-    /// <param name="longest">Most days to look back; fewer if the first sale was later.</param>
+    /// <param name="longest">
+    /// The maximum number of days to look back. The series is shorter if the first sale was later.
+    /// </param>
     public static DemandSeries From(
         ProductSales sales,
         IEnumerable<StockOut> stockOuts,
@@ -60,7 +62,8 @@ internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Sh
             days);
     }
 
-    // It ran out with its last sale, unless the shop reported stock later. What sells without stock is not out of it.
+    // A stock-out starts after the last sale, unless the shop reported stock later. A day with sales is never a
+    // stock-out.
     private static void Mark(bool[] hadNone, bool[] hadSale, StockOut stockOut, DateOnly start)
     {
         var end = Math.Min(hadNone.Length, stockOut.Back is { } back ? back.DayNumber - start.DayNumber : int.MaxValue);

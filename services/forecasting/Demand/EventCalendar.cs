@@ -3,7 +3,7 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>On which days products sell otherwise than usual.</summary>
+/// <summary>The days on which products sell differently from usual.</summary>
 internal sealed class EventCalendar(IReadOnlyList<SalesEvent> events)
 {
     private const int Week = 7;
@@ -14,21 +14,24 @@ internal sealed class EventCalendar(IReadOnlyList<SalesEvent> events)
             .Select(day => (Day: one.FirstDay.AddDays(day), Event: one)))
         .ToLookup(day => day.Day, day => day.Event);
 
-    /// <summary>No events.</summary>
+    /// <summary>A calendar without events.</summary>
     public static EventCalendar None { get; } = new([]);
 
-    /// <summary>Another one when an event was entered, changed or deleted.</summary>
+    /// <summary>Changes when an event is added, updated or deleted.</summary>
     public (int Count, DateTimeOffset? ChangedAt) Version { get; } =
         (events.Count, events.Max(one => (DateTimeOffset?)one.UpdatedAt));
 
     /// <summary>
-    /// What concerns a category on a day: that the shop is closed, else the event that began last; null if nothing.
+    /// Returns the event that applies to a category on a day, or null. A closure takes precedence, then the event that
+    /// started last.
     /// </summary>
     public SalesEvent? On(DateOnly day, string? category) => !_days.Contains(day) ? null : _days[day]
         .Where(one => one.Category is null || CategoryPath.IsWithin(category, one.Category))
         .MaxBy(one => (one.Kind == SalesEvent.Closed, one.FirstDay));
 
-    /// <summary>The same demand without events: their days get what their weekday sold around them.</summary>
+    /// <summary>
+    /// Removes the effect of events by replacing their days with the mean of the same weekday in the surrounding weeks.
+    /// </summary>
     /// <param name="units">Demand of each day.</param>
     /// <param name="days">The days.</param>
     /// <param name="category">Category of the product; null if unknown.</param>
@@ -43,7 +46,9 @@ internal sealed class EventCalendar(IReadOnlyList<SalesEvent> events)
         return [.. units.Select((sold, day) => on[day] is null ? sold : UsualOn(day, units, on) ?? sold)];
     }
 
-    /// <summary>What a weekday sold in the weeks before and after without events; null if there are none.</summary>
+    /// <summary>
+    /// Returns the mean sales of the same weekday in the surrounding weeks without events, or null if there are none.
+    /// </summary>
     public static double? UsualOn(int day, double[] units, SalesEvent?[] events)
     {
         var (sum, count) = (0.0, 0);

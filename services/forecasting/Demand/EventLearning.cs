@@ -2,15 +2,17 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>Learns what events do to sales: from past days against the same weekdays around them.</summary>
+/// <summary>
+/// Learns the effect of events on sales by comparing their past days with the same weekdays around them.
+/// </summary>
 /// <remarks>
-/// One holiday tells little. So the effect of an event lies between what its own past days tell, what all events of
-/// its kind do, and none, each by its weight (Gelman and Hill, "Data analysis using regression and multilevel models",
-/// 2007, chapter 12). How far a day may be off by chance is learnt from the ordinary days.
+/// A single holiday provides little data. An event's effect is therefore a weighted mean of its own past days, all
+/// events of its kind, and no effect (Gelman and Hill, "Data analysis using regression and multilevel models", 2007,
+/// chapter 12). The random variation of a day is learnt from ordinary days.
 /// </remarks>
 internal sealed class EventLearning(EventCalendar events)
 {
-    // Events differ by about a third: variance of the logarithm of their effects.
+    // The variance of the log effect between events, which differ by about a third.
     private const double Differences = 0.1;
 
     private readonly Dictionary<DateOnly, Sales> _ordinary = [];
@@ -48,7 +50,7 @@ internal sealed class EventLearning(EventCalendar events)
         }
     }
 
-    /// <summary>What the events do.</summary>
+    /// <summary>Estimates the effects of the events.</summary>
     public EventEffects Fit()
     {
         if (_special.Count == 0 || _ordinary.Count == 0)
@@ -69,7 +71,7 @@ internal sealed class EventLearning(EventCalendar events)
                 kind => kind,
                 kind => Math.Exp(OthersOf(kind, null).Mean)));
 
-        // What events of a kind, without one of them, let expect of another one.
+        // The prior for an event, based on the other events of its kind.
         Belief OthersOf(string kind, string? name)
         {
             var others = Belief.From(names
@@ -80,11 +82,11 @@ internal sealed class EventLearning(EventCalendar events)
         }
     }
 
-    /// <param name="Sold">What was sold.</param>
-    /// <param name="Usual">What is sold on such days.</param>
+    /// <param name="Sold">The units sold.</param>
+    /// <param name="Usual">The units usually sold on such days.</param>
     private readonly record struct Sales(double Sold, double Usual)
     {
-        /// <summary>Logarithm of the one over the other.</summary>
+        /// <summary>The log ratio of actual to usual sales.</summary>
         public double Effect => Math.Log((Sold + 0.5) / (Usual + 0.5));
 
         public Sales With(Sales other) => new(Sold + other.Sold, Usual + other.Usual);
@@ -93,7 +95,7 @@ internal sealed class EventLearning(EventCalendar events)
     // A normal distribution.
     private sealed record Belief(double Mean, double Variance)
     {
-        /// <summary>What several of them say together.</summary>
+        /// <summary>Combines estimates, weighted by their precision.</summary>
         public static Belief From(IEnumerable<Belief> all)
         {
             var (sum, precision) = (0.0, 0.0);
@@ -108,17 +110,17 @@ internal sealed class EventLearning(EventCalendar events)
     }
 }
 
-/// <summary>Sales on days of events against usual ones.</summary>
-/// <param name="Names">By kind and name.</param>
-/// <param name="Kinds">By kind, for events that were never seen.</param>
+/// <summary>The ratio of sales on event days to usual sales.</summary>
+/// <param name="Names">The effects by kind and name.</param>
+/// <param name="Kinds">The effects by kind, for events that have not occurred before.</param>
 internal sealed record EventEffects(
     IReadOnlyDictionary<(string Kind, string Name), double> Names, IReadOnlyDictionary<string, double> Kinds)
 {
-    /// <summary>Nothing is known.</summary>
+    /// <summary>No known effects.</summary>
     public static EventEffects None { get; } = new(
         new Dictionary<(string, string), double>(), new Dictionary<string, double>());
 
-    /// <param name="special">The event; null is an ordinary day.</param>
+    /// <param name="special">The event, or null for an ordinary day.</param>
     public double Of(SalesEvent? special) => special is null ? 1
         : special.Kind == SalesEvent.Closed ? 0
         : Names.TryGetValue((special.Kind, special.Name), out var own) ? own

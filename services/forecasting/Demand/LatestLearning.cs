@@ -1,25 +1,25 @@
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What a run knew of the whole shop: enough to forecast any single product again.</summary>
+/// <summary>A run's shop-wide data and models, which are enough to forecast any single product again.</summary>
 /// <param name="RunId">The run.</param>
-/// <param name="Origin">Last whole day.</param>
+/// <param name="Origin">The last complete day.</param>
 /// <param name="Shop">The shop's days.</param>
-/// <param name="Known">What was learnt from all products.</param>
+/// <param name="Known">The models learnt from all products.</param>
 internal sealed record LearntShop(long RunId, DateOnly Origin, ShopDays Shop, ShopKnowledge Known);
 
-/// <summary>Keeps what this replica learnt last, and lets one caller at a time learn.</summary>
+/// <summary>Caches the models that this replica learnt last, and allows one caller at a time to learn.</summary>
 internal sealed class LatestLearning(DemandReader demand, ShopModel shopModel) : IDisposable
 {
     private readonly SemaphoreSlim _turn = new(1);
     private volatile LearntShop? _latest;
 
-    /// <summary>Reads the shop as it is now, and learns from it if it has changed.</summary>
+    /// <summary>Reads the shop's current data and learns from it if it has changed.</summary>
     public Task<LearntShop> LearnAsync(long runId, DateOnly origin, CancellationToken cancellation) =>
         LearnAsync(runId, origin, always: true, cancellation);
 
     /// <summary>
-    /// What was learnt for a run, or for a later one. A replica that did not make that run, or has started since,
-    /// learns it once.
+    /// Returns the models of the given run or a later one. A replica that did not perform that run, or has restarted
+    /// since, learns them once.
     /// </summary>
     public async Task<LearntShop> OfRunAsync(long runId, DateOnly origin, CancellationToken cancellation) =>
         Find(runId, origin) ?? await LearnAsync(runId, origin, always: false, cancellation);

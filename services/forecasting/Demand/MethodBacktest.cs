@@ -2,7 +2,7 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>How a method did on a product's past. Shares are fractions.</summary>
+/// <summary>The back-test results of a method on a product's history. Shares are fractions, not percentages.</summary>
 internal sealed record MethodBacktest
 {
     public required string Method { get; init; }

@@ -3,7 +3,9 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>Forecasts one product by every method, as a run would if that method were fixed. Stores nothing.</summary>
+/// <summary>
+/// Forecasts one product with every method, as a run would if that method were fixed. Nothing is stored.
+/// </summary>
 internal sealed class MethodComparison(
     LatestLearning learning,
     DemandReader demand,
@@ -11,16 +13,16 @@ internal sealed class MethodComparison(
     IHostApplicationLifetime lifetime,
     TimeProvider clock) : IDisposable
 {
-    // A comparison keeps a core busy for a second or so: many at once must not hold up orders and runs.
+    // A comparison uses a core for about a second, so concurrent ones must not delay orders and runs.
     private readonly SemaphoreSlim _turn = new(1);
 
     /// <param name="stored">The product's forecast.</param>
-    /// <param name="cancellation">Stops it before the next method.</param>
-    /// <returns>The automatic choice and each method's forecast; null if the product does not sell any more.</returns>
+    /// <param name="cancellation">Cancels the comparison before the next method.</param>
+    /// <returns>The automatic choice and each method's forecast, or null if the product no longer sells.</returns>
     public async Task<(string Automatic, IReadOnlyList<ProductForecast> All)?> CompareAsync(
         ProductForecast stored, CancellationToken cancellation)
     {
-        // Learning a large shop may outlast the request; it goes on, so that the next one finds it done.
+        // Learning a large shop can outlast the request. It continues, so that the next request finds it finished.
         var (_, origin, shop, known) =
             await learning.OfRunAsync(stored.RunId, stored.Origin, lifetime.ApplicationStopping);
         if (await demand.ReadAsync([stored.ProductId], origin, shop, cancellation) is not [var product])

@@ -3,19 +3,21 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What decides how a product is replenished.</summary>
-/// <param name="Options">What holds where nothing was set.</param>
-/// <param name="Supply">How it is bought; null if that was not entered.</param>
-/// <param name="SoldUntil">Last day on which the catalogue sells it; null if no end is known.</param>
+/// <summary>The terms that determine how a product is replenished.</summary>
+/// <param name="Options">The defaults for terms that are not set.</param>
+/// <param name="Supply">The product's supply terms, or null if none were entered.</param>
+/// <param name="SoldUntil">The last day of sale in the catalogue, or null if there is none.</param>
 internal sealed record OrderTerms(ForecastingOptions Options, ProductSupply? Supply, DateOnly? SoldUntil)
 {
-    /// <summary>Days of demand that cost least to order at a time; null if too little is known to say.</summary>
+    /// <summary>The economic order quantity in days of demand, or null if it cannot be computed.</summary>
     public int? EconomicDays { get; init; }
 
-    /// <summary>The terms as far as a forecast reaches: the cover is shortened first, then the lead time.</summary>
-    /// <param name="origin">Last day that the forecast knows.</param>
-    /// <param name="horizon">Days that it reaches over.</param>
-    /// <param name="leadTimeDays">In place of the one that was set.</param>
+    /// <summary>
+    /// Returns the stock policy limited to the forecast horizon. The cover is shortened first, then the lead time.
+    /// </summary>
+    /// <param name="origin">The last day of data that the forecast uses.</param>
+    /// <param name="horizon">The number of days forecast.</param>
+    /// <param name="leadTimeDays">Overrides the configured lead time.</param>
     public StockPolicyOptions PolicyFor(DateOnly origin, int horizon, int? leadTimeDays = null)
     {
         var review = Math.Min(Options.ReviewDays, horizon);
@@ -23,7 +25,7 @@ internal sealed record OrderTerms(ForecastingOptions Options, ProductSupply? Sup
         var leadTime = Math.Min(leadTimeDays ?? Supply?.LeadTimeDays ?? Options.LeadTimeDays, reach);
         var cover = Math.Min(Supply?.CoverDays ?? EconomicDays ?? Options.CoverDays, reach - leadTime);
 
-        // What the catalogue withdraws before a further order could sell is ordered for the last time.
+        // If the product is withdrawn before another order could sell, this is its last order.
         var nextOrder = origin.AddDays(leadTime + review + cover);
         var lastDay = Supply?.LastDay ?? (SoldUntil <= nextOrder ? SoldUntil : null);
         return new StockPolicyOptions
@@ -37,7 +39,7 @@ internal sealed record OrderTerms(ForecastingOptions Options, ProductSupply? Sup
         };
     }
 
-    /// <summary>The catalogue's last day if the stock has to last until then under a policy; else null.</summary>
+    /// <summary>Returns the catalogue's last day of sale if the policy stocks up to that day, otherwise null.</summary>
     public DateOnly? SoldUntilUnder(StockPolicyOptions policy) =>
         policy.LastPeriod is not null && Supply?.LastDay is null ? SoldUntil : null;
 }

@@ -1,25 +1,25 @@
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What a plan comes to over the days of the forecast. Amounts are minor units of the base currency.</summary>
+/// <summary>The outcome of a plan over the forecast horizon. Amounts are in minor units of the base currency.</summary>
 /// <param name="Units">Expected demand, lost units included.</param>
 /// <param name="UnitsLow80">Lower end of the 80 % interval.</param>
 /// <param name="UnitsHigh80">Upper end of the 80 % interval.</param>
 /// <param name="UnitsLow95">Lower end of the 95 % interval.</param>
 /// <param name="UnitsHigh95">Upper end of the 95 % interval.</param>
 /// <param name="UnitsLost">
-/// Demand in the lead time beyond stock and orders under way; null if the stock is unknown.
+/// The demand during the lead time that stock and open orders do not cover, or null if the stock is unknown.
 /// </param>
-/// <param name="Revenue">Of the units that are not lost; null if the price is unknown.</param>
+/// <param name="Revenue">The revenue from the units that are not lost, or null if the price is unknown.</param>
 /// <param name="RevenueLow80">Lower end of the 80 % interval.</param>
 /// <param name="RevenueHigh80">Upper end of the 80 % interval.</param>
 /// <param name="RevenueLow95">Lower end of the 95 % interval.</param>
 /// <param name="RevenueHigh95">Upper end of the 95 % interval.</param>
-/// <param name="Margin">Revenue less what these units cost the shop; null if that is unknown.</param>
+/// <param name="Margin">The revenue minus the cost of those units, or null if either is unknown.</param>
 /// <param name="MarginLow80">Lower end of the 80 % interval.</param>
 /// <param name="MarginHigh80">Upper end of the 80 % interval.</param>
 /// <param name="MarginLow95">Lower end of the 95 % interval.</param>
 /// <param name="MarginHigh95">Upper end of the 95 % interval.</param>
-/// <param name="ReorderPoint">Stock at which an order is due.</param>
+/// <param name="ReorderPoint">The stock level at which an order is due.</param>
 /// <param name="Order">Units to order now; null if the stock is unknown.</param>
 internal sealed record PlanOutcome(
     double Units,
@@ -41,11 +41,13 @@ internal sealed record PlanOutcome(
     double ReorderPoint,
     int? Order)
 {
-    /// <summary>From what is sold at the expected demand, and at the ends of its two intervals.</summary>
+    /// <summary>
+    /// Creates the outcome from the sales at the expected demand and at the bounds of its two intervals.
+    /// </summary>
     public static PlanOutcome From(
         PlanSales mean, PlanSales[] ends80, PlanSales[] ends95, double reorderPoint, int? order)
     {
-        // Below cost, the least margin comes of the most demand.
+        // When selling below cost, the highest demand gives the lowest margin.
         PlanSales[] inner = [mean, .. ends80];
         PlanSales[] outer = [.. inner, .. ends95];
         return new PlanOutcome(
@@ -70,5 +72,5 @@ internal sealed record PlanOutcome(
     }
 }
 
-/// <summary>What a plan comes to at one level of demand.</summary>
+/// <summary>The outcome of a plan at one level of demand.</summary>
 internal sealed record PlanSales(double Units, double? Lost, long? Revenue, long? Margin);

@@ -4,8 +4,8 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What a product is expected to cost in the coming weeks, in the shop and elsewhere.</summary>
-/// <remarks>Pure. Weeks begin with the day after the last one that is known.</remarks>
+/// <summary>Forecasts a product's price in the coming weeks, in the shop and at competitors.</summary>
+/// <remarks>The methods are pure. Weeks start on the day after the last known one.</remarks>
 internal static class PriceOutlook
 {
     private const int Week = 7;
@@ -13,20 +13,22 @@ internal static class PriceOutlook
     private const int FewestMoves = 4;
     private const int JudgedWeeks = 26;
 
-    // Less may be a rounding or a coupon.
+    // A smaller change may be rounding or a coupon.
     private const double Move = 0.01;
 
-    // What nobody has seen for so long may be sold out, or dearer.
+    // An offer that has not been observed for this long may be sold out or more expensive.
     private const int FreshDays = 28;
 
-    /// <summary>What a forecast needs, in words.</summary>
-    public static string Needed { get; } = $"{FewestWeeks} weeks and {FewestMoves} moves of a percent or more";
+    /// <summary>Describes the data that a forecast requires.</summary>
+    public static string Needed { get; } = $"{FewestWeeks} weeks and {FewestMoves} changes of 1 % or more";
 
-    /// <summary>What customers paid for a unit in each week; in a week without sales as before.</summary>
-    /// <param name="paid">What was sold, by day.</param>
+    /// <summary>
+    /// Returns the mean price paid per unit in each week. A week without sales repeats the previous price.
+    /// </summary>
+    /// <param name="paid">The daily sales.</param>
     /// <param name="last">Last day of the last week.</param>
     /// <param name="weeks">Weeks to look back.</param>
-    /// <returns>Fewer weeks if the first sale was later.</returns>
+    /// <returns>The weekly prices, starting no earlier than the first sale.</returns>
     public static double[] PaidIn(IReadOnlyList<PaidPrice> paid, DateOnly last, int weeks)
     {
         var byWeek = paid.Where(day => day.Day <= last && day.Revenue > 0)
@@ -47,11 +49,11 @@ internal static class PriceOutlook
         return [.. prices];
     }
 
-    /// <summary>The price that others ask in each week: the middle one of the latest of each competitor.</summary>
-    /// <param name="seen">What was seen, by day.</param>
+    /// <summary>Returns the market price in each week, which is the median of each competitor's latest price.</summary>
+    /// <param name="seen">The observed prices by day.</param>
     /// <param name="last">Last day of the last week.</param>
     /// <param name="weeks">Weeks to look back.</param>
-    /// <returns>Fewer weeks if the first price was seen later.</returns>
+    /// <returns>The weekly prices, starting no earlier than the first observation.</returns>
     public static double[] MarketOf(IReadOnlyList<MarketPrice> seen, DateOnly last, int weeks)
     {
         var prices = new List<double>();
@@ -78,11 +80,11 @@ internal static class PriceOutlook
         return [.. prices];
     }
 
-    /// <summary>Forecasts a price from its past and that of others.</summary>
+    /// <summary>Forecasts a price from its own history and a related price series.</summary>
     /// <param name="prices">Price of each week, above 0, oldest first.</param>
-    /// <param name="others">What the others asked, up to the same week; may be shorter or empty.</param>
+    /// <param name="others">The related prices, up to the same week. The series may be shorter or empty.</param>
     /// <param name="weeks">Weeks ahead.</param>
-    /// <returns>Null where the price moved too seldom to tell.</returns>
+    /// <returns>The forecast, or null if the price changed too rarely.</returns>
     public static PriceForecast? Forecast(double[] prices, double[] others, int weeks)
     {
         var moves = prices.Zip(prices.Skip(1), (before, after) => Math.Abs(Math.Log(after / before)))
@@ -127,30 +129,33 @@ internal static class PriceOutlook
     private static long Price(double logarithm) => (long)Math.Round(Math.Exp(logarithm));
 }
 
-/// <summary>Expected price in a week, and the ends of its 80 % and 95 % intervals.</summary>
-/// <param name="Week">1 is the coming week.</param>
+/// <summary>The expected price in a week, with its 80 % and 95 % intervals.</summary>
+/// <param name="Week">The number of the week, where 1 is the coming week.</param>
 /// <param name="Expected">Expected price.</param>
 /// <param name="Low80">Lower end of the 80 % interval.</param>
-/// <param name="High80">Its upper end.</param>
+/// <param name="High80">Upper end of the 80 % interval.</param>
 /// <param name="Low95">Lower end of the 95 % interval.</param>
-/// <param name="High95">Its upper end.</param>
+/// <param name="High95">Upper end of the 95 % interval.</param>
 internal sealed record PriceWeek(int Week, long Expected, long Low80, long High80, long Low95, long High95)
 {
     /// <summary>A week whose price is planned.</summary>
     public static PriceWeek Known(int week, long price) => new(week, price, price, price, price, price);
 }
 
-/// <summary>A price in the coming weeks, minor units of the base currency.</summary>
-/// <param name="Method">"reverting" to what is usual, by the last half year; "stays" where nothing did better.</param>
-/// <param name="Moves">Weeks in which it moved.</param>
-/// <param name="Error">Mean error of the method on the last half year, as a share of the price.</param>
-/// <param name="ErrorOfStaying">The same for a price that stays as it is.</param>
-/// <param name="Weeks">Week by week.</param>
+/// <summary>A price forecast for the coming weeks, in minor units of the base currency.</summary>
+/// <param name="Method">
+/// "reverting" if the price returns to its usual level of the last half year, or "stays" if no method beat a constant
+/// price.
+/// </param>
+/// <param name="Moves">The number of weeks in which the price changed.</param>
+/// <param name="Error">The method's mean error over the last half year, as a share of the price.</param>
+/// <param name="ErrorOfStaying">The mean error of assuming a constant price, for comparison.</param>
+/// <param name="Weeks">The forecast for each week.</param>
 internal sealed record PriceForecast(
     string Method, int Moves, double Error, double ErrorOfStaying, IReadOnlyList<PriceWeek> Weeks)
 {
-    /// <summary>The same, but where the shop has planned its price that is known.</summary>
-    /// <param name="product">List price of today and planned ones.</param>
+    /// <summary>Returns the forecast with the shop's planned prices substituted in the weeks that have them.</summary>
+    /// <param name="product">The current and planned list prices.</param>
     /// <param name="calendar">Planned promotions.</param>
     /// <param name="last">Last day before the first week.</param>
     public PriceForecast With(ProductPrices product, SalesCalendar calendar, DateOnly last) => this with

@@ -3,12 +3,12 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What is known of one product.</summary>
-/// <param name="Sales">What it sold, as it is stored.</param>
-/// <param name="Series">The same, day by day.</param>
-/// <param name="Prices">What it costs, and did.</param>
-/// <param name="Supply">How it is bought; null if that was not entered.</param>
-/// <param name="Corrections">What people said of coming days.</param>
+/// <summary>The data that a product's forecast is based on.</summary>
+/// <param name="Sales">The stored sales.</param>
+/// <param name="Series">The sales as a daily series.</param>
+/// <param name="Prices">The current and past prices.</param>
+/// <param name="Supply">The supply terms, or null if none were entered.</param>
+/// <param name="Corrections">The manual corrections for coming days.</param>
 internal sealed record ProductHistory(
     ProductSales Sales,
     DemandSeries Series,
@@ -16,16 +16,16 @@ internal sealed record ProductHistory(
     ProductSupply? Supply,
     IEnumerable<Correction> Corrections)
 {
-    /// <summary>The method that a planner has fixed; null if back-tests choose.</summary>
+    /// <summary>The method that a planner has pinned; null if back-tests select it.</summary>
     public string? Method { get; init; }
 
-    /// <summary>What it has sold on the day that is not over; null if nothing, or if that was not read.</summary>
+    /// <summary>The sales so far on the current day, or null if there are none or they were not read.</summary>
     public SalesSoFar? Today { get; init; }
 
-    /// <summary>Whether it would have no forecast without the day that is not over.</summary>
+    /// <summary>Whether its only recent sales are on the current day.</summary>
     public bool SoldOnlyToday { get; init; }
 
-    /// <summary>Demand of a coming day against what is forecast of it.</summary>
+    /// <summary>Returns the correction factor for a coming day, which is 1 if there is no correction.</summary>
     public double CorrectionOn(DateOnly day) =>
         Corrections.FirstOrDefault(one => one.FirstDay <= day && day <= one.LastDay)?.Factor ?? 1;
 }

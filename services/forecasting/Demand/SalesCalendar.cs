@@ -3,26 +3,26 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>On which days what was, or will be, cheaper than its list price.</summary>
+/// <summary>The days on which products were, or will be, sold below their list price.</summary>
 /// <remarks>
-/// What the shop tells of its promotions counts first. Else a category was on sale on a day on which most of what it
-/// sold was cheaper: whether a product itself sold must not decide what its price was.
+/// Promotions that the shop reports take precedence. Otherwise, a category counts as discounted on a day when most of
+/// its sales were below list price. A product's price must not depend on whether it sold itself.
 /// </remarks>
 internal sealed class SalesCalendar(
     IReadOnlyList<Promotion> promotions, IReadOnlyDictionary<(string Category, DateOnly Day), double> seen)
 {
-    // A run asks about each day of each product several times.
+    // A run looks up each day several times for each product.
     private readonly ConcurrentDictionary<DateOnly, Promotion[]> _byDay = new();
 
-    /// <summary>Differs once a promotion was entered, changed or deleted.</summary>
+    /// <summary>Changes when a promotion is added, updated or deleted.</summary>
     public int Fingerprint => promotions.Aggregate(0, (hash, one) => HashCode.Combine(
         hash, one.Category, string.Join('\n', one.Products ?? []), one.FirstDay, one.LastDay, one.Discount));
 
-    /// <summary>What a product cost on days of the past.</summary>
+    /// <summary>Returns a product's prices on past days.</summary>
     public PastPrice[] PricesOn(DateOnly[] days, ProductPrices product) =>
         Array.ConvertAll(days, day => new PastPrice(ListRatioOn(day, product), PromotionOn(day, product)));
 
-    /// <summary>Planned price of a product on a coming day, over its list price of today.</summary>
+    /// <summary>Returns a product's planned price on a coming day, relative to today's list price.</summary>
     public double PlannedRatioOn(DateOnly day, ProductPrices product) =>
         product.ListRatioOn(day) * (PlannedOn(day, product) ?? 1);
 
@@ -35,7 +35,7 @@ internal sealed class SalesCalendar(
     private Promotion[] PromotionsOn(DateOnly day) => _byDay.GetOrAdd(
         day, static (day, all) => [.. all.Where(one => one.FirstDay <= day && day <= one.LastDay)], promotions);
 
-    // Before the first price that is known it was that one.
+    // The first known price also applies to earlier days.
     private static double ListRatioOn(DateOnly day, ProductPrices product)
     {
         var known = product.Changes.Where(change => change.Price > 0);
@@ -44,14 +44,14 @@ internal sealed class SalesCalendar(
     }
 }
 
-/// <summary>What a product cost on one day.</summary>
-/// <param name="List">Its list price over that of today.</param>
-/// <param name="Promotion">Its price over its list price.</param>
+/// <summary>A product's price on one day.</summary>
+/// <param name="List">The list price relative to today's.</param>
+/// <param name="Promotion">The selling price relative to that day's list price.</param>
 internal readonly record struct PastPrice(double List, double Promotion)
 {
-    /// <summary>Its price over its list price of today.</summary>
+    /// <summary>The selling price relative to today's list price.</summary>
     public double Ratio => List * Promotion;
 
-    /// <summary>Whether it was cheaper than its list price, and so advertised.</summary>
+    /// <summary>Whether it was below the list price, and therefore advertised.</summary>
     public bool IsPromoted => Promotion < 1;
 }

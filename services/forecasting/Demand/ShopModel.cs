@@ -5,21 +5,23 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What the products of a shop have in common.</summary>
-/// <param name="Prices">How demand follows price.</param>
-/// <param name="Demand">What products will sell; null before anything was learnt.</param>
+/// <summary>The models that all products of a shop share.</summary>
+/// <param name="Prices">The response of demand to price.</param>
+/// <param name="Demand">The shared demand model, or null if none has been learnt.</param>
 internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
 {
     public static ShopKnowledge None { get; } = new(PriceResponses.None, null);
 
-    /// <summary>What events do.</summary>
+    /// <summary>The effects of events.</summary>
     public EventEffects Events { get; init; } = EventEffects.None;
 
-    /// <summary>What a product would have sold at its list price of today and without events.</summary>
+    /// <summary>Returns the demand that a product would have had at today's list price and without events.</summary>
     public DemandHistory Usual(ProductHistory product, ShopDays shop) =>
         WithoutEvents(AtListPrice(product, shop), product.Series.Days, shop.Events);
 
-    /// <summary>What a product would have sold at its list price of today, and how it was really offered.</summary>
+    /// <summary>
+    /// Returns the demand that a product would have had at today's list price, with the actual offers.
+    /// </summary>
     public DemandHistory AtListPrice(ProductHistory product, ShopDays shop)
     {
         var (series, prices) = (product.Series, product.Prices);
@@ -41,7 +43,9 @@ internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
             : sold;
     }
 
-    /// <summary>The same with days of events as their weekdays are around them.</summary>
+    /// <summary>
+    /// Replaces the event days of a history with the mean of the same weekday in the surrounding weeks.
+    /// </summary>
     public static DemandHistory WithoutEvents(DemandHistory listed, DateOnly[] days, EventCalendar events) =>
         listed with
         {
@@ -52,8 +56,8 @@ internal sealed record ShopKnowledge(PriceResponses Prices, DemandModel? Demand)
 }
 
 /// <summary>
-/// Learns from all products, from scratch on each new day and when sales up to the last whole day, prices, categories,
-/// or promotions and events have changed.
+/// Learns the shared models from all products. It learns from scratch on each new day and whenever past sales, prices,
+/// categories, promotions or events have changed.
 /// </summary>
 internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandForecaster forecaster)
 {
@@ -61,9 +65,9 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
 
     private ShopKnowledge _knowledge = ShopKnowledge.None;
 
-    /// <param name="origin">Last whole day.</param>
-    /// <param name="shop">The whole shop.</param>
-    /// <param name="cancellation">Stops queries and learning.</param>
+    /// <param name="origin">The last complete day.</param>
+    /// <param name="shop">The shop's daily data.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task<ShopKnowledge> LearnAsync(DateOnly origin, ShopDays shop, CancellationToken cancellation)
     {
         var state = (
@@ -86,7 +90,7 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
                     Array.ConvertAll(past, price => price.IsPromoted));
             }
 
-            // The second look sees what every product would have sold at its list price.
+            // The second pass uses the demand that each product would have had at its list price.
             var known = new ShopKnowledge(responses.Fit(), null);
             var learning = new DemandLearning();
             var events = new EventLearning(shop.Events);

@@ -4,37 +4,41 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Demand;
 
-/// <summary>What a change of price, promotion, stock or lead time would do to the plan of one product.</summary>
-/// <remarks>Pure: the stored forecast is scaled, nothing is forecast again.</remarks>
+/// <summary>
+/// Computes how a change of price, promotion, stock or lead time would affect the plan for one product.
+/// </summary>
+/// <remarks>The methods are pure. They scale the stored forecast instead of forecasting again.</remarks>
 /// <param name="forecast">The stored forecast.</param>
-/// <param name="prices">What the product costs, and costs the shop.</param>
-/// <param name="terms">How it is replenished.</param>
+/// <param name="prices">The product's price and cost.</param>
+/// <param name="terms">The replenishment terms.</param>
 internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, OrderTerms terms)
 {
-    // 80 % and 95 % of a normal distribution lie within so many deviations.
+    // 80 % and 95 % of a normal distribution lie within this many standard deviations.
     private const double Inner = 1.2816;
     private const double Outer = 1.96;
 
-    // Days that the stored interval of the total is of.
+    // The number of days that the stored interval of the total covers.
     private const int Month = 28;
 
     private readonly double[] _planned = forecast.PriceRatios ?? [.. forecast.Point.Select(_ => 1.0)];
     private readonly bool[] _promoted = [.. forecast.Discounts.Select(share => share > 0)];
     private readonly OrderTerms _terms = terms with { EconomicDays = EconomicDaysOf(forecast, terms) };
 
-    /// <summary>Days that the forecast reaches over.</summary>
+    /// <summary>The forecast horizon in days.</summary>
     public int Days => forecast.Point.Length;
 
-    /// <summary>What a unit costs the shop by the catalogue, else by its supply; null if neither says.</summary>
+    /// <summary>
+    /// The unit cost from the catalogue, or else from the supply terms. It is null if neither has one.
+    /// </summary>
     public long? Cost => prices.Cost ?? _terms.Supply?.UnitCost;
 
-    /// <summary>The plan as it stands.</summary>
+    /// <summary>The current plan.</summary>
     public ProductForecast Today => With(_planned, forecast.LeadTimeDays);
 
     /// <summary>Demand and stock levels at other prices, or with another lead time.</summary>
-    /// <param name="ratios">Price of each day over the list price of today.</param>
+    /// <param name="ratios">The price on each day, relative to today's list price.</param>
     /// <param name="leadTime">Days from an order to its arrival.</param>
-    /// <param name="promoted">Whether each day's price is that of a promotion; null: as it is planned.</param>
+    /// <param name="promoted">Whether each day has a promotion, or null to use the planned promotions.</param>
     public ProductForecast With(double[] ratios, int leadTime, bool[]? promoted = null)
     {
         var response = new PriceResponse(forecast.Elasticity ?? 0, 0, 0) { Advertising = forecast.Advertising ?? 1 };
@@ -58,13 +62,13 @@ internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, Ord
         };
     }
 
-    /// <summary>What a plan comes to.</summary>
+    /// <summary>Returns the outcome of a plan.</summary>
     /// <param name="plan">From <see cref="Today"/> or <see cref="With"/>.</param>
     /// <param name="stock">Units on hand and on order; null if unknown.</param>
     /// <param name="order">Units to order now; null if unknown.</param>
     public PlanOutcome OutcomeOf(ProductForecast plan, long? stock = null, int? order = null)
     {
-        // The error of the elasticity counts by how far prices move.
+        // The uncertainty of the elasticity grows with the size of the price change.
         var ofPrice = (forecast.ElasticityDeviation ?? 0)
             * plan.PriceRatios!.Zip(_planned, (ratio, planned) => Math.Abs(Math.Log(ratio / planned))).Average();
         PlanSales At(double? total, double[] daily, double deviations) =>
@@ -78,7 +82,8 @@ internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, Ord
             order);
     }
 
-    // Where the cost of an order set the cover, the stored levels tell its days; a last order stays the last.
+    // If the order cost determined the cover, its days are derived from the stored levels. A last order remains the
+    // last.
     private static int? EconomicDaysOf(ProductForecast forecast, OrderTerms terms)
     {
         if (terms.Supply?.OrderCost is null || forecast.SoldUntil is not null)
@@ -97,7 +102,7 @@ internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, Ord
         return days;
     }
 
-    // Stock against the error of the forecast grows with the root of the days that it covers, and with demand.
+    // Safety stock for forecast error grows with demand and with the square root of the days covered.
     private double SafetyFor(double[] units, int days)
     {
         var before = _terms.PolicyFor(forecast.Origin, Days, forecast.LeadTimeDays);
@@ -107,8 +112,9 @@ internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, Ord
         return safety * Math.Sqrt((double)days / before.ProtectionPeriods) * (planned > 0 ? expected / planned : 1);
     }
 
-    // Demand at an end of an interval over the expected one. Later days are taken to be off by the same share as the
-    // first four weeks; where these say nothing, the ends of the days are added up. Two errors add up in squares.
+    // Returns the demand at an interval bound relative to the expected demand. Later days are assumed to have the same
+    // relative error as the first four weeks. If those have no interval, the daily bounds are summed. The two errors
+    // add in quadrature.
     private double FactorAt(double? total, double[] daily, int side, double ofPrice)
     {
         var (month, all) = (forecast.Point.Take(Month).Sum(), forecast.Point.Sum());
@@ -116,7 +122,7 @@ internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, Ord
         return Math.Exp(side * double.Hypot(Math.Max(0, side * Math.Log(share)), ofPrice));
     }
 
-    // Until an order placed today comes, no more is sold than there is.
+    // Until an order placed today arrives, sales are limited by the stock.
     private PlanSales SalesOf(ProductForecast plan, long? stock, double factor)
     {
         var (units, lost, paid, left) = (0.0, 0.0, 0.0, Math.Max(0, stock ?? double.PositiveInfinity));

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>How earlier forecasts turned out.</summary>
+/// <summary>Endpoints for the accuracy of past forecasts.</summary>
 internal static class AccuracyEndpoints
 {
     private const int LongestPage = 500;

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Corrections of forecasts by people who know more than the past tells.</summary>
+/// <summary>Endpoints for manual corrections of forecasts.</summary>
 internal static class CorrectionEndpoints
 {
     private const int LongestPage = 500;
@@ -24,7 +24,7 @@ internal static class CorrectionEndpoints
         app.MapPost("/v1/products/{productId}/corrections", PostCorrection)
             .WithName(nameof(PostCorrection))
             .WithSummary("Corrects the forecast of some days by a factor, with the reason. Forecasts follow with the "
-                + "next run, which it asks for.")
+                + "next run, which this request starts.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/corrections/{correctionId:guid}", DeleteCorrection)
             .WithName(nameof(DeleteCorrection))
@@ -84,14 +84,14 @@ internal static class CorrectionEndpoints
     }
 }
 
-/// <summary>A correction as it is sent.</summary>
+/// <summary>A request to correct a forecast.</summary>
 /// <example>
 /// {"factor": 1.5, "firstDay": "2030-11-25", "lastDay": "2030-11-30", "reason": "Featured on television."}
 /// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record CorrectionRequest
 {
-    /// <summary>Why a correction of days that have one is refused.</summary>
+    /// <summary>The error for a correction that overlaps another one.</summary>
     public const string Overlap =
         "Some of these days are corrected already: see GET /v1/corrections?productId=.";
 
@@ -100,22 +100,24 @@ internal sealed record CorrectionRequest
     private const int MostDays = 366;
     private const double LargestFactor = 100;
 
-    /// <summary>Demand against what is forecast without it: 1.5 is half as much again, 0 is none.</summary>
+    /// <summary>
+    /// The factor that the forecast demand is multiplied by: 1.5 means 50 % more, and 0 means no demand.
+    /// </summary>
     public required double Factor { get; init; }
 
     /// <summary>First day, in the shop's time zone.</summary>
     public required DateOnly FirstDay { get; init; }
 
-    /// <summary>Last day, which still counts.</summary>
+    /// <summary>Last day, inclusive.</summary>
     public required DateOnly LastDay { get; init; }
 
-    /// <summary>Why, for whoever reads it later.</summary>
+    /// <summary>The reason for the correction.</summary>
     public required string Reason { get; init; }
 
     /// <param name="productId">The product.</param>
-    /// <param name="unknown">Products that nobody knows.</param>
-    /// <param name="today">Days before it are over.</param>
-    /// <returns>The field that cannot be, and why; null if all is right.</returns>
+    /// <param name="unknown">The products that are in neither the catalogue nor any order.</param>
+    /// <param name="today">The current day in the shop's time zone.</param>
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
     public (string Field, string Problem)? ProblemOf(string productId, IReadOnlySet<string> unknown, DateOnly today) =>
         productId.Length > LongestId ? ("productId", $"At most {LongestId} characters.")
         : Factor is not (>= 0 and <= LargestFactor) ? ("factor", "0 to 100: 1.5 is 50 % more.")
@@ -123,15 +125,11 @@ internal sealed record CorrectionRequest
             ? ("lastDay", $"1 to {MostDays} days, not before the first.")
         : Reason is not { Length: >= 1 and <= LongestReason }
             ? ("reason", $"1 to {LongestReason} characters, so that others know why.")
-        : LastDay < today ? ("lastDay", "These days are over.")
+        : LastDay < today ? ("lastDay", "These days are in the past.")
         : unknown.Contains(productId)
             ? ("productId", "No such product: send it to ingestion first (PUT /v1/products).")
         : null;
 
-    /// <param name="correctionId">Its id.</param>
-    /// <param name="productId">The product.</param>
-    /// <param name="by">Client of the key that sent it.</param>
-    /// <param name="at">When.</param>
     public Correction As(Guid correctionId, string productId, string by, DateTimeOffset at) => new()
     {
         CorrectionId = correctionId,

@@ -4,13 +4,13 @@ using Ecom.ServiceDefaults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Corrections in a file, one in each line.</summary>
+/// <summary>Imports corrections from a file with one correction per line.</summary>
 internal sealed class CorrectionFile(
     PlanFile file, CorrectionStore corrections, SalesStore sales, Shop shop, TimeProvider clock)
 {
-    /// <summary>Saves what can be, and refuses the other lines.</summary>
-    /// <param name="by">Client of the key that sent them.</param>
-    /// <param name="cancellation">Stops the work.</param>
+    /// <summary>Saves the valid lines and rejects the others.</summary>
+    /// <param name="by">The client name of the API key.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task SaveAsync(string by, CancellationToken cancellation)
     {
         var sent = file.Read(line => (Id: line.NeededText("productId"), Correction: new CorrectionRequest

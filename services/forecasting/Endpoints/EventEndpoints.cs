@@ -8,7 +8,9 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Days on which the shop sells otherwise: forecasts count with them, and learn without them.</summary>
+/// <summary>
+/// Endpoints for days with unusual sales. Forecasts include their effect, and models are learnt without it.
+/// </summary>
 internal static class EventEndpoints
 {
     private const int LongestPage = 500;
@@ -27,7 +29,7 @@ internal static class EventEndpoints
             .WithName(nameof(PutEvent))
             .WithSummary("Adds or replaces an event, past or planned: holiday, closed or other. "
                 + "What it does to sales is learnt from past days of its name and kind. Forecasts follow with the next "
-                + "run, which it asks for.")
+                + "run, which this request starts.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/events/{eventId}", DeleteEvent)
             .WithName(nameof(DeleteEvent))
@@ -86,35 +88,38 @@ internal static class EventEndpoints
     }
 }
 
-/// <summary>An event as it is sent.</summary>
+/// <summary>A request to add or replace an event.</summary>
 /// <example>
 /// {"name": "Christmas closure", "kind": "closed", "firstDay": "2030-12-24", "lastDay": "2030-12-26"}
 /// </example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record EventRequest
 {
-    /// <summary>Why an event of an unknown category is refused.</summary>
+    /// <summary>The error for an event with an unknown category.</summary>
     public const string NoProduct = "There is no product in this category.";
 
     private const int LongestId = 100;
     private const int MostDays = 366;
 
-    /// <summary>The same each year: past events of this name tell what it does. Default the id.</summary>
+    /// <summary>
+    /// The name, which should be the same every year, because the effect is learnt from past events with this name. The
+    /// default is the ID.
+    /// </summary>
     public string? Name { get; init; }
 
-    /// <summary>holiday, closed or other.</summary>
+    /// <summary>The kind of event: holiday, closed or other.</summary>
     public required string Kind { get; init; }
 
     /// <summary>First day, in the shop's time zone.</summary>
     public required DateOnly FirstDay { get; init; }
 
-    /// <summary>Last day, which still counts; default the first.</summary>
+    /// <summary>The last day, inclusive. The default is the first day.</summary>
     public DateOnly? LastDay { get; init; }
 
-    /// <summary>Concerns the products in it and below it; default all.</summary>
+    /// <summary>The category that the event applies to, including subcategories. The default is all products.</summary>
     public string? Category { get; init; }
 
-    /// <returns>The field that cannot be, and why; null if all is right.</returns>
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
     public (string Field, string Problem)? ProblemOf(string eventId) =>
         eventId.Length > LongestId ? ("eventId", $"At most {LongestId} characters.")
         : Name is { Length: 0 or > LongestId } ? ("name", $"1 to {LongestId} characters.")
@@ -123,9 +128,6 @@ internal sealed record EventRequest
             ? ("lastDay", $"1 to {MostDays} days, not before the first.")
         : null;
 
-    /// <param name="eventId">Its id.</param>
-    /// <param name="by">Client of the key that sent it.</param>
-    /// <param name="at">When.</param>
     public SalesEvent As(string eventId, string by, DateTimeOffset at) => new()
     {
         EventId = eventId,

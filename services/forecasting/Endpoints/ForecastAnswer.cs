@@ -4,60 +4,65 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>A forecast as planners read it.</summary>
+/// <summary>A product's demand forecast.</summary>
 internal sealed record ForecastAnswer
 {
     public required string ProductId { get; init; }
 
-    /// <summary>Null if the catalogue does not know the product.</summary>
+    /// <summary>The product name, or null if the product is not in the catalogue.</summary>
     public string? Name { get; init; }
 
     public string? Category { get; init; }
 
-    /// <summary>The method that was fixed, or else won the back-test.</summary>
+    /// <summary>The method used: the fixed one, or else the winner of the back-test.</summary>
     public required string Method { get; init; }
 
-    /// <summary>The method that a planner has fixed; null if back-tests choose.</summary>
+    /// <summary>The method that a planner has fixed, or null if back-tests choose it.</summary>
     public string? FixedMethod { get; init; }
 
-    /// <summary>Last whole day of sales that it knows.</summary>
+    /// <summary>The last complete day of sales that the forecast uses.</summary>
     public required DateOnly Origin { get; init; }
 
-    /// <summary>Units sold so far on the day after it; null unless they raised it or are its first.</summary>
+    /// <summary>
+    /// The units sold so far on the day after the origin. It is null unless they raised the forecast or are the
+    /// product's first sales.
+    /// </summary>
     public int? UnitsToday { get; init; }
 
     public required DateTimeOffset ForecastedAt { get; init; }
 
-    /// <summary>Days of sales that it rests on.</summary>
+    /// <summary>The number of days of sales that the forecast is based on.</summary>
     public required int HistoryDays { get; init; }
 
-    /// <summary>Expected units of the next 28 days.</summary>
+    /// <summary>The expected units over the next 28 days.</summary>
     public required double Next28Days { get; init; }
 
-    /// <summary>Intervals of these 28 days together; null in a forecast from before they were kept.</summary>
+    /// <summary>The intervals of the 28-day total, or null for a forecast stored by a version without them.</summary>
     public TotalIntervals? Next28DaysIntervals { get; init; }
 
-    /// <summary>Coming days on which a promotion is planned.</summary>
+    /// <summary>The number of coming days with a planned promotion.</summary>
     public required int PromotedDays { get; init; }
 
-    /// <summary>Coming days with a promotion or a planned price that the forecast cannot count with.</summary>
+    /// <summary>The number of coming days with a promotion or planned price whose effect is unknown.</summary>
     public required int DaysOfUnknownEffect { get; init; }
 
-    /// <summary>Says so in words, and if the fixed method could not be used; null if neither holds.</summary>
+    /// <summary>
+    /// A warning if the effect of a price is unknown or the fixed method could not be used, otherwise null.
+    /// </summary>
     public string? Warning => $"{OfUnknownEffect} {OfFixedMethod}".Trim() is { Length: > 0 } words ? words : null;
 
-    /// <summary>Units of unusually large orders that the forecast leaves out; null without any.</summary>
+    /// <summary>The units in unusually large orders that the forecast excludes, or null if there are none.</summary>
     public int? UnitsSetAside { get; init; }
 
-    /// <summary>The ten largest of these orders, the largest first; null without any.</summary>
+    /// <summary>The ten largest excluded orders, largest first, or null if there are none.</summary>
     public IReadOnlyList<OrderSetAside>? OrdersSetAside { get; init; }
 
     public required IReadOnlyList<ForecastDay> Days { get; init; }
 
-    /// <summary>Back-test of the method that won.</summary>
+    /// <summary>The back-test of the method used.</summary>
     public required MethodBacktest Backtest { get; init; }
 
-    /// <summary>Back-tests of the methods that lost.</summary>
+    /// <summary>The back-tests of the other methods.</summary>
     public required IReadOnlyList<MethodBacktest> OtherBacktests { get; init; }
 
     /// <summary>The units kept in reserve against uncertain demand and late deliveries.</summary>

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Forecasts with their intervals and the back-test.</summary>
+/// <summary>Endpoints for forecasts and forecast runs.</summary>
 internal static class ForecastEndpoints
 {
     private const int LongestPage = 500;
@@ -24,7 +24,7 @@ internal static class ForecastEndpoints
                 + "Live orders and cancellations update it without learning again: within seconds, but later during "
                 + "a run or when hundreds of products sell at once. unitsToday is set once today has sold clearly "
                 + "more than was expected of the whole day, which raises the forecast, and on the product's first "
-                + "day. Accuracy is judged by forecasts without these updates.")
+                + "day. Accuracy is measured on forecasts without these updates.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/plot", GetPlot)
@@ -35,11 +35,11 @@ internal static class ForecastEndpoints
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/forecasts", GetForecasts)
             .WithName(nameof(GetForecasts))
-            .WithSummary("Forecasts of a category, or of products whose id or name holds the search. sort: units "
+            .WithSummary("Forecasts of a category, or of products whose id or name contains search. sort: units "
                 + "(default), revenue, name or productId; numbers greatest first. format=csv gives a file for "
                 + "spreadsheets.")
-            .WithDescription("Without limit, an answer has 20 forecasts and a file has all: one line per product, with "
-                + "the total of 28 days. A category without any product is refused.")
+            .WithDescription("Without limit, JSON returns 20 forecasts and a file has all: one line per product, with "
+                + "the total of 28 days. A category without any product is rejected.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/forecast-runs", GetForecastRuns)
             .WithName(nameof(GetForecastRuns))
@@ -116,7 +116,7 @@ internal static class ForecastEndpoints
         TypedResults.Accepted("/v1/forecast-runs", await forecasts.RequestRunAsync(cancellation));
 }
 
-/// <summary>Expected units of one day and the bounds of its intervals.</summary>
+/// <summary>The expected units on one day, with the 80 % and 95 % intervals.</summary>
 /// <param name="Day">The day, in the shop's time zone.</param>
 /// <param name="Expected">The expected demand in units.</param>
 /// <param name="Low80">The lower bound of the 80% interval, in units.</param>
@@ -126,7 +126,7 @@ internal static class ForecastEndpoints
 internal sealed record ForecastDay(
     DateOnly Day, double Expected, double Low80, double High80, double Low95, double High95);
 
-/// <summary>Bounds of the intervals of a total.</summary>
+/// <summary>The 80 % and 95 % intervals of a total, in units.</summary>
 /// <param name="Low80">The lower bound of the 80% interval, in units.</param>
 /// <param name="High80">The upper bound of the 80% interval, in units.</param>
 /// <param name="Low95">The lower bound of the 95% interval, in units.</param>

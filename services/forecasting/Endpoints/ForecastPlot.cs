@@ -5,10 +5,10 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What a product sold and is expected to sell, as a picture (SVG) for light and dark pages alike.</summary>
+/// <summary>Draws a product's past and expected sales as an SVG chart that works on light and dark pages.</summary>
 internal sealed class ForecastPlot
 {
-    /// <summary>Days before the forecast that are shown.</summary>
+    /// <summary>The number of past days shown.</summary>
     public const int PastDays = 84;
 
     private const double Left = 44;

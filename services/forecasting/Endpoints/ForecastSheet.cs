@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Forecasts as a file for spreadsheets, one line per product.</summary>
+/// <summary>Exports forecasts as CSV, with one line per product.</summary>
 internal static class ForecastSheet
 {
     public static FileContentHttpResult Of(IReadOnlyList<ProductForecast> rows) => CsvFile.Of(

@@ -4,19 +4,17 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What the lists for planners take.</summary>
+/// <summary>Validates the query parameters of list endpoints.</summary>
 internal static class ListQuery
 {
     private const int LongestPage = 10_000;
     private const int UsualPage = 50;
 
-    /// <summary>
-    /// How many rows an answer has at most: a file holds all that there are, unless it is asked for fewer.
-    /// </summary>
+    /// <summary>Returns the maximum number of rows. A CSV file contains all rows unless a limit is provided.</summary>
     public static int MostRows(string format, int? limit, int usual = UsualPage) =>
         limit ?? (format == CsvFile.Csv ? int.MaxValue : usual);
 
-    /// <returns>Null if all is right.</returns>
+    /// <returns>The validation problem, or null if the parameters are valid.</returns>
     public static ValidationProblem? ProblemOf(
         IReadOnlyList<string> states, string? state, string format, int skip, int? limit)
     {
@@ -32,14 +30,14 @@ internal static class ListQuery
         });
     }
 
-    /// <returns>Null if all is right.</returns>
+    /// <returns>The validation problem, or null if the parameters are valid.</returns>
     public static ValidationProblem? ProblemOfPage(string format, int skip, int? limit, int longest) =>
         skip < 0 || limit < 1 || limit > longest
             ? Refused.Because("limit", $"limit must be between 1 and {longest}, skip at least 0.")
         : format is CsvFile.Json or CsvFile.Csv ? null
         : Refused.Because("format", $"{CsvFile.Json} or {CsvFile.Csv}.");
 
-    /// <returns>Null if a product is in this category or below it, or none is asked for.</returns>
+    /// <returns>Null if no category is requested, or if it or a subcategory contains a product.</returns>
     public static async Task<ValidationProblem?> ProblemOfCategoryAsync(
         StockStore catalogue, string? category, CancellationToken cancellation) =>
         category is null || await catalogue.HasCategoryAsync(category, cancellation)
@@ -47,7 +45,7 @@ internal static class ListQuery
             : Refused.Because(
                 "category", $"No product is in the category \"{category}\": see GET /v1/demand?by=category.");
 
-    /// <returns>Null if there is such a supplier, or none is asked for.</returns>
+    /// <returns>Null if no supplier is requested or the supplier exists.</returns>
     public static async Task<ValidationProblem?> ProblemOfSupplierAsync(
         SupplierStore suppliers, string? supplier, CancellationToken cancellation) =>
         supplier is null || await suppliers.FindAsync(supplier, cancellation) is not null

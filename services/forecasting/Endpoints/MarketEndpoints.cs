@@ -12,7 +12,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What others ask for the same products, and where prices are going.</summary>
+/// <summary>Endpoints for competitors' prices and price forecasts.</summary>
 internal static class MarketEndpoints
 {
     private const int Week = 7;
@@ -28,7 +28,7 @@ internal static class MarketEndpoints
             .WithName(nameof(PostMarketPrices))
             .WithCsvBody("productId,competitor,day,price\nmug,Other Shop,2026-03-01,11.99")
             .AlsoProduces<FileAnswer>()
-            .WithSummary($"Takes competitors' prices, up to {MostPrices}; the last of a day counts. "
+            .WithSummary($"Stores competitors' prices, up to {MostPrices}; the last of a day counts. "
                 + "Also as CSV: productId, competitor, day, price as people write it (12.99), and optionally currency "
                 + "and source.")
             .Accepts<MarketPriceRequest[]>("application/json")
@@ -47,7 +47,7 @@ internal static class MarketEndpoints
             .RequireScope(Scopes.Read);
     }
 
-    /// <returns>The field of an observation that cannot be, and why; null if all is right.</returns>
+    /// <returns>The invalid field and the reason, or null if the observation is valid.</returns>
     public static (string Field, string Problem)? ProblemOf(MarketPriceObserved seen) =>
         seen.ProductId is not { Length: >= 1 and <= LongestName } ? ("productId", $"1 to {LongestName} characters.")
         : seen.Competitor is not { Length: >= 1 and <= LongestName } ? ("competitor", $"1 to {LongestName} characters.")
@@ -138,7 +138,7 @@ internal static class MarketEndpoints
         var others = PriceOutlook.Forecast(asked, paid, weeks);
         return own is null && others is null
             ? TypedResults.Problem(
-                title: "Not known",
+                title: "Not enough data",
                 detail: $"Prices changed too rarely: {PriceOutlook.Needed} are needed. There are {paid.Length} "
                     + $"weeks of the shop's prices and {asked.Length} of others' in {shop.BaseCurrency}.",
                 statusCode: StatusCodes.Status422UnprocessableEntity)
@@ -152,11 +152,11 @@ internal static class MarketEndpoints
     }
 }
 
-/// <summary>Prices that were taken.</summary>
+/// <summary>The number of prices that were accepted.</summary>
 /// <param name="Taken">The number of prices that were accepted.</param>
 internal sealed record MarketAnswer(int Taken);
 
-/// <summary>What somebody else sells a product for, as it is sent.</summary>
+/// <summary>An observation of a competitor's price for a product.</summary>
 /// <example>
 /// {"productId": "mug", "competitor": "Other Shop", "price": 1199, "observedAt": "2026-03-01T09:00:00Z"}
 /// </example>
@@ -165,18 +165,20 @@ internal sealed record MarketPriceRequest
 {
     public required string ProductId { get; init; }
 
-    /// <summary>Who sells it, always the same for the same seller.</summary>
+    /// <summary>The competitor's name. Always use the same name for the same seller.</summary>
     public required string Competitor { get; init; }
 
-    /// <summary>Minor units of its currency.</summary>
+    /// <summary>The price, in minor units of its currency.</summary>
     public required long Price { get; init; }
 
-    /// <summary>ISO 4217 code; default the base currency. Forecasts count with that one only.</summary>
+    /// <summary>
+    /// The ISO 4217 code. The default is the base currency, and forecasts use only prices in that currency.
+    /// </summary>
     public string? Currency { get; init; }
 
     public required DateTimeOffset ObservedAt { get; init; }
 
-    /// <summary>Where it was seen.</summary>
+    /// <summary>Where the price was observed.</summary>
     public string? Source { get; init; }
 
     public MarketPriceObserved As(string baseCurrency) => new()
@@ -190,13 +192,15 @@ internal sealed record MarketPriceRequest
     };
 }
 
-/// <summary>Where prices are going. Amounts are minor units of the base currency.</summary>
+/// <summary>A product's price forecast. Amounts are in minor units of the base currency.</summary>
 /// <param name="ProductId">The product.</param>
 /// <param name="FirstDay">First day of the first week.</param>
-/// <param name="Price">List price of today; null if unknown.</param>
-/// <param name="Own">What customers of the shop are expected to pay; null where that moved too seldom to tell.</param>
-/// <param name="Market">What others are expected to ask, the middle one; null where that moved too seldom.</param>
-/// <param name="Competitors">The latest price of each.</param>
+/// <param name="Price">Today's list price, or null if it is unknown.</param>
+/// <param name="Own">
+/// The price that the shop's customers are expected to pay, or null if it changed too rarely to forecast.
+/// </param>
+/// <param name="Market">The expected median price of competitors, or null if it changed too rarely to forecast.</param>
+/// <param name="Competitors">The latest price of each competitor.</param>
 internal sealed record PriceForecastAnswer(
     string ProductId,
     DateOnly FirstDay,

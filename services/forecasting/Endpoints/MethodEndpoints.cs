@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Comparing all methods on one product, and fixing one for it.</summary>
+/// <summary>Endpoints to compare all forecasting methods on a product and to fix one for it.</summary>
 internal static class MethodEndpoints
 {
     private static readonly string _names = string.Join(", ", DemandMethods.Names);
@@ -104,7 +104,7 @@ internal static class MethodEndpoints
     private static async Task<ValidationProblem?> ProblemOfAsync(
         string productId, SalesStore sales, CancellationToken cancellation) =>
         (await sales.FindUnknownAsync([productId], cancellation)).Count > 0
-            ? Refused.Because("productId", "Neither the catalogue nor any order knows this product.")
+            ? Refused.Because("productId", "This product is not in the catalogue or in any order.")
             : null;
 }
 
@@ -113,16 +113,16 @@ internal static class MethodEndpoints
 /// <example>{"method": "arima"}</example>
 internal sealed record MethodRequest([property: Required] string? Method = null);
 
-/// <summary>All methods on one product.</summary>
+/// <summary>A comparison of all forecasting methods on one product.</summary>
 /// <param name="ProductId">The product.</param>
-/// <param name="Origin">Last whole day of sales that the forecasts know.</param>
+/// <param name="Origin">The last complete day of sales that the forecasts use.</param>
 /// <param name="Automatic">The method that back-tests choose.</param>
-/// <param name="Fixed">What a planner wants instead; null if nothing.</param>
-/// <param name="Methods">The least error first.</param>
+/// <param name="Fixed">The method that a planner has fixed, or null if there is none.</param>
+/// <param name="Methods">The forecast of each method, lowest error first.</param>
 internal sealed record MethodsAnswer(
     string ProductId, DateOnly Origin, string Automatic, FixedMethod? Fixed, IReadOnlyList<MethodForecast> Methods);
 
-/// <summary>What a product's forecast would be by one method.</summary>
+/// <summary>A product's forecast by one method.</summary>
 /// <param name="Method">The name of the forecasting method.</param>
 /// <param name="Backtest">The method's accuracy on past sales.</param>
 /// <param name="Next28Days">The expected demand of the next 28 days, in units.</param>

@@ -3,26 +3,26 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What is refused of an order, on a proposal or by hand.</summary>
+/// <summary>Validates purchase orders, whether they are placed from a proposal or manually.</summary>
 internal static class OrderRules
 {
     private const int MostUnits = 1_000_000_000;
 
-    /// <returns>Null if such an order can be.</returns>
+    /// <returns>The validation problem, or null if the order is valid.</returns>
     public static ValidationProblem? ProblemOf(int? quantity, DateTimeOffset? expectedAt, TimeProvider clock) =>
         quantity is < 1 or > MostUnits || expectedAt < clock.GetUtcNow().UtcDateTime.Date
             ? Refused.Because("body", $"quantity must be 1 to {MostUnits}, expectedAt must not be over.")
             : null;
 
-    /// <summary>More has come than was ordered, or less than nothing.</summary>
+    /// <summary>The error for a received quantity that is negative or exceeds the order.</summary>
     public static ValidationProblem TooMany(PurchaseOrder? order) => Refused.Because(
         "quantity",
         order is null ? "At least 0: all units received so far."
             : $"Only {order.Quantity} were ordered. If more arrived, change the quantity of the order first.");
 
-    /// <summary>More has come than shall have been ordered.</summary>
+    /// <summary>The error for an order quantity below the quantity already received.</summary>
     public static ValidationProblem TooFew(int came) =>
-        Refused.Because("quantity", $"At least {came}: so many units have arrived.");
+        Refused.Because("quantity", $"At least {came}: that many units have arrived.");
 
     public static ProblemHttpResult Cancelled() => TypedResults.Problem(
         title: "Cancelled",

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Plans as files: what planners keep in a sheet. The same file may come again.</summary>
+/// <summary>Endpoints to upload planning spreadsheets as CSV. Uploading the same file again is safe.</summary>
 internal static class PlanFileEndpoints
 {
     public static void MapPlanFiles(this IEndpointRouteBuilder app)
@@ -38,7 +38,7 @@ internal static class PlanFileEndpoints
             .MapPut($"/v1/{what}", handler)
             .WithBodyLimit(BodyLimits.Bulk)
             .WithName(name)
-            .WithSummary(summary + " Correct lines are taken, wrong ones listed.")
+            .WithSummary(summary + " Valid lines are saved, invalid ones listed.")
             .Accepts<string>("text/csv", "text/tab-separated-values")
             .RequireScope(Scopes.Ops);
     }

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What products cost, how demand follows, and what another price would do.</summary>
+/// <summary>Endpoints for prices, price elasticity and what-if analysis.</summary>
 internal static class PriceEndpoints
 {
     private const int MostDays = 3_650;
@@ -27,7 +27,7 @@ internal static class PriceEndpoints
         app.MapPut("/v1/products/{productId}/prices/{firstDay}", PutPrice)
             .WithName(nameof(PutPrice))
             .WithSummary("Plans a list price from a day on. Forecast, plot and what-if count with it from the next run "
-                + "on, which it asks for; once the day is over the catalogue counts.")
+                + "on, which this request starts; once the day is over the catalogue counts.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/products/{productId}/prices/{firstDay}", DeletePrice)
             .WithName(nameof(DeletePrice))
@@ -39,7 +39,7 @@ internal static class PriceEndpoints
             .WithSummary("What another price, a promotion, stock or lead time would do, compared with today's plan. "
                 + "Changes nothing.")
             .WithDescription("units is demand. unitsLost is the part of it in the lead time that stock and orders "
-                + "under way do not cover; revenue and margin leave it out. Beyond 28 days, intervals are as wide, as "
+                + "in transit do not cover; revenue and margin leave it out. Beyond 28 days, intervals are as wide, as "
                 + "a share, as those of the first 28. The cost is the catalogue's, else the supply's unitCost.")
             .RequireScope(Scopes.Read);
         app.MapGet("/v1/products/{productId}/best-price", GetBestPrice)
@@ -248,15 +248,15 @@ internal static class PriceEndpoints
         TypedResults.Problem(title: title, detail: detail, statusCode: StatusCodes.Status404NotFound);
 }
 
-/// <summary>A planned list price as it is sent.</summary>
+/// <summary>A request to plan a list price.</summary>
 /// <example>{"price": 1399}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PriceRequest
 {
-    /// <summary>Minor units of the base currency.</summary>
+    /// <summary>The list price, in minor units of the base currency.</summary>
     public required long Price { get; init; }
 
-    /// <returns>The field that cannot be, and why; null if all is right.</returns>
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
     public (string Field, string Problem)? ProblemOf(ProductPrices? known, DateOnly firstDay, DateOnly today) =>
         known is null ? ("productId", "No such product: send it to ingestion first (PUT /v1/products).")
         : known.Price is not > 0 ? ("price", "Today's list price is unknown: send it to ingestion first.")
@@ -266,10 +266,6 @@ internal sealed record PriceRequest
         : firstDay < today ? ("firstDay", "This day is over: the catalogue's price counts.")
         : null;
 
-    /// <param name="productId">The product.</param>
-    /// <param name="firstDay">The day from which on it holds.</param>
-    /// <param name="by">Client of the key that sent it.</param>
-    /// <param name="at">When.</param>
     public PlannedPrice As(string productId, DateOnly firstDay, string by, DateTimeOffset at) => new()
     {
         ProductId = productId,
@@ -280,21 +276,23 @@ internal sealed record PriceRequest
     };
 }
 
-/// <summary>What may change in a question; all of it is optional.</summary>
+/// <summary>The changes to simulate in a what-if request. All fields are optional.</summary>
 /// <example>{"discount": 0.2}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PriceChangeRequest
 {
-    /// <summary>List price from tomorrow on, minor units of the base currency.</summary>
+    /// <summary>The list price from tomorrow, in minor units of the base currency.</summary>
     public long? Price { get; init; }
 
-    /// <summary>Share that a promotion takes off the price; it replaces what is planned on its days.</summary>
+    /// <summary>
+    /// The discount of a promotion, as a share of the price. It replaces any promotion planned for the same days.
+    /// </summary>
     public double? Discount { get; init; }
 
-    /// <summary>First day of the promotion; default the first day of the forecast.</summary>
+    /// <summary>The first day of the promotion. The default is the first day of the forecast.</summary>
     public DateOnly? FirstDay { get; init; }
 
-    /// <summary>Last day of the promotion; default the last day of the forecast.</summary>
+    /// <summary>The last day of the promotion. The default is the last day of the forecast.</summary>
     public DateOnly? LastDay { get; init; }
 
     /// <summary>Units on hand.</summary>
@@ -303,27 +301,27 @@ internal sealed record PriceChangeRequest
     /// <summary>Days from an order to its arrival.</summary>
     public int? LeadTimeDays { get; init; }
 
-    /// <returns>The field that cannot be, and why; null if all is right.</returns>
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
     public (string Field, string Problem)? ProblemOf(DateOnly first, DateOnly last, int reach, long? listPrice) =>
         Price < 1 ? ("price", "At least 1 minor unit.")
         : Price is not null && listPrice is not > 0 ? ("price", "Today's list price is unknown.")
         : Price is { } price && (price > listPrice * 2 || price * 2 < listPrice)
-            ? ("price", "At least half and at most twice today's: beyond that there is nothing to go by.")
+            ? ("price", "At least half and at most twice today's: larger changes cannot be estimated.")
         : Discount is not null and not (> 0 and <= 0.7) ? ("discount", "Over 0 to 0.7.")
         : (FirstDay ?? first) > (LastDay ?? last) || (FirstDay ?? first) > last || (LastDay ?? last) < first
-            ? ("firstDay", $"The forecast reaches from {first:yyyy-MM-dd} to {last:yyyy-MM-dd}.")
+            ? ("firstDay", $"The forecast runs from {first:yyyy-MM-dd} to {last:yyyy-MM-dd}.")
         : Stock < 0 ? ("stock", "At least 0.")
-        : LeadTimeDays < 0 || LeadTimeDays > reach ? ("leadTimeDays", $"0 to {reach}: the forecast reaches no further.")
+        : LeadTimeDays < 0 || LeadTimeDays > reach ? ("leadTimeDays", $"0 to {reach}: the forecast horizon ends there.")
         : null;
 
-    /// <summary>Price of each day of a forecast over the list price of today.</summary>
+    /// <summary>Returns the price on each day of a forecast, relative to today's list price.</summary>
     public double[] RatiosOf(ProductForecast forecast, long? listPrice) =>
     [
         .. DiscountsOf(forecast).Select((discount, index) => (1 - discount)
             * (Price is { } price ? (double)price / listPrice!.Value : forecast.ListRatios?[index] ?? 1)),
     ];
 
-    /// <summary>Share that promotions take off the price of each day of a forecast.</summary>
+    /// <summary>Returns the discount on each day of a forecast, as a share of the price.</summary>
     public double[] DiscountsOf(ProductForecast forecast) =>
     [
         .. forecast.Discounts.Select((planned, index) =>

@@ -4,12 +4,12 @@ using Ecom.ServiceDefaults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Planned list prices in a file, one in each line.</summary>
+/// <summary>Imports planned list prices from a file with one price per line.</summary>
 internal sealed class PriceFile(PlanFile file, PriceStore prices, Shop shop, TimeProvider clock)
 {
-    /// <summary>Saves what can be, and refuses the other lines.</summary>
-    /// <param name="by">Client of the key that sent them.</param>
-    /// <param name="cancellation">Stops the work.</param>
+    /// <summary>Saves the valid lines and rejects the others.</summary>
+    /// <param name="by">The client name of the API key.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task SaveAsync(string by, CancellationToken cancellation)
     {
         var digits = shop.MinorDigits;

@@ -3,7 +3,7 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>How demand follows price: one percent more price changes demand by so many percent.</summary>
+/// <summary>The price elasticity: the percentage change in demand for a price increase of one percent.</summary>
 /// <param name="Expected">The estimate: at -2, a price that is 1% higher sells 2% less.</param>
 /// <param name="Low95">The lower bound of the 95% interval.</param>
 /// <param name="High95">The upper bound of the 95% interval.</param>
@@ -15,14 +15,14 @@ internal sealed record ElasticityAnswer(double Expected, double Low95, double Hi
 {
     private const double Outer = 1.96;
 
-    /// <returns>Null where prices moved too seldom to tell.</returns>
+    /// <returns>Null if prices changed too rarely for an estimate.</returns>
     public static ElasticityAnswer? Of(ProductForecast? forecast) =>
         forecast is { Elasticity: { } elasticity, ElasticityDeviation: { } deviation, ElasticityOwnShare: { } own }
             ? new ElasticityAnswer(elasticity, elasticity - (Outer * deviation), elasticity + (Outer * deviation), own)
             : null;
 }
 
-/// <summary>Amounts are minor units of the base currency.</summary>
+/// <summary>A product's current, past and planned prices. Amounts are in minor units of the base currency.</summary>
 /// <param name="ProductId">The product's id.</param>
 /// <param name="Name">The product's name.</param>
 /// <param name="Price">The current list price, in minor units of the base currency.</param>
@@ -47,19 +47,19 @@ internal sealed record PricesAnswer(
     IReadOnlyList<PlannedPrice> Planned,
     IReadOnlyList<PaidDay> Paid);
 
-/// <summary>List price and cost from a day on.</summary>
+/// <summary>The list price and cost from a given day, in minor units of the base currency.</summary>
 /// <param name="From">The first day on which these values apply.</param>
 /// <param name="Price">The list price, in minor units of the base currency.</param>
 /// <param name="Cost">The cost of one unit, in minor units of the base currency.</param>
 internal sealed record ListPriceDay(DateOnly From, long? Price, long? Cost);
 
-/// <summary>Units sold on a day, and the mean price paid.</summary>
+/// <summary>The units sold on a day and the mean price paid, in minor units of the base currency.</summary>
 /// <param name="Day">The day, in the shop's time zone.</param>
 /// <param name="Units">The number of units sold.</param>
 /// <param name="Price">The mean price paid, in minor units of the base currency.</param>
 internal sealed record PaidDay(DateOnly Day, long Units, double Price);
 
-/// <summary>Today's plan and the changed one, over the days of the forecast.</summary>
+/// <summary>The current plan and the changed plan, over the forecast horizon.</summary>
 /// <param name="ProductId">The product's id.</param>
 /// <param name="FirstDay">The first day of the forecast.</param>
 /// <param name="LastDay">The last day of the forecast.</param>

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Promotions, past and planned: forecasts know what will be cheaper, and learn from what was.</summary>
+/// <summary>Endpoints for promotions. Forecasts learn from past promotions and include planned ones.</summary>
 internal static class PromotionEndpoints
 {
     private const int LongestPage = 500;
@@ -23,11 +23,11 @@ internal static class PromotionEndpoints
             .WithBodyLimit(8 * BodyLimits.MiB)
             .WithName(nameof(PutPromotion))
             .WithSummary("Adds or replaces a promotion, past or planned. It covers products, "
-                + "a category, or without both the whole shop. Forecasts follow with the next run, which it asks for.")
+                + "a category, or without both the whole shop. Forecasts follow with the next run, which this starts.")
             .RequireScope(Scopes.Ops);
         app.MapDelete("/v1/promotions/{promotionId}", DeletePromotion)
             .WithName(nameof(DeletePromotion))
-            .WithSummary("Forgets a promotion.")
+            .WithSummary("Deletes a promotion.")
             .RequireScope(Scopes.Ops);
     }
 
@@ -80,7 +80,7 @@ internal static class PromotionEndpoints
     }
 }
 
-/// <summary>A promotion as it is sent.</summary>
+/// <summary>A request to add or replace a promotion.</summary>
 /// <example>
 /// {"name": "Black Friday", "discount": 0.2, "firstDay": "2030-11-29", "lastDay": "2030-12-02", "products": ["mug"]}
 /// </example>
@@ -91,25 +91,25 @@ internal sealed record PromotionRequest
     private const int MostProducts = 10_000;
     private const int MostDays = 366;
 
-    /// <summary>For people; by default the id.</summary>
+    /// <summary>The display name. The default is the ID.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Share of the list price that is taken off: 0.2 is 20 %.</summary>
+    /// <summary>The discount as a share of the list price: 0.2 is 20 %.</summary>
     public required double Discount { get; init; }
 
     /// <summary>First day, in the shop's time zone.</summary>
     public required DateOnly FirstDay { get; init; }
 
-    /// <summary>Last day, which still counts.</summary>
+    /// <summary>Last day, inclusive.</summary>
     public required DateOnly LastDay { get; init; }
 
-    /// <summary>Covers the products in it and below it.</summary>
+    /// <summary>The category that the promotion applies to, including subcategories.</summary>
     public string? Category { get; init; }
 
-    /// <summary>Covers these products.</summary>
+    /// <summary>The products that the promotion applies to.</summary>
     public string[]? Products { get; init; }
 
-    /// <returns>The field that cannot be, and why; null if all is right.</returns>
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
     public (string Field, string Problem)? ProblemOf(string promotionId) =>
         promotionId.Length > LongestId ? ("promotionId", $"At most {LongestId} characters.")
         : Name is { Length: 0 or > LongestId } ? ("name", $"1 to {LongestId} characters.")
@@ -120,9 +120,6 @@ internal sealed record PromotionRequest
         : Products is not null && Category is not null ? ("products", "Either products or a category.")
         : null;
 
-    /// <param name="promotionId">Its id.</param>
-    /// <param name="by">Client of the key that sent it.</param>
-    /// <param name="at">When.</param>
     public Promotion As(string promotionId, string by, DateTimeOffset at) => new()
     {
         PromotionId = promotionId,

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What was ordered: on a proposal or by hand, and what has come of it.</summary>
+/// <summary>Endpoints for purchase orders and their deliveries.</summary>
 internal static class PurchaseOrderEndpoints
 {
     public static void MapPurchaseOrders(this IEndpointRouteBuilder app)
@@ -145,7 +145,7 @@ internal static class PurchaseOrderEndpoints
         {
             null => TypedResults.NotFound(),
             { State: "received" } => TypedResults.Problem(
-                title: "All of it has arrived",
+                title: "Already received",
                 detail: "The order was received; there is nothing left to cancel.",
                 statusCode: StatusCodes.Status409Conflict),
             { } order => TypedResults.Ok(order),

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>An answer to what cannot be: 400 with the field and the reason.</summary>
+/// <summary>Creates 400 responses that name the invalid field and the reason.</summary>
 internal static class Refused
 {
     public static ValidationProblem Because(string field, string why) =>

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Proposals to order stock: read, accept, dismiss.</summary>
+/// <summary>Endpoints to list, accept and dismiss reorder proposals.</summary>
 internal static class ReorderEndpoints
 {
     private static readonly string[] _states = ["open", "accepted", "dismissed", "no_longer_due"];
@@ -135,7 +135,7 @@ internal static class ReorderEndpoints
     private static ProblemHttpResult Refuse(ReorderProposal proposal) => proposal.State == "no_longer_due"
         ? TypedResults.Problem(
             title: "Withdrawn",
-            detail: "The proposal is no longer due: stock or forecast has changed. See state=open for what is.",
+            detail: "The proposal is no longer due: stock or forecast has changed. See state=open for current ones.",
             statusCode: StatusCodes.Status409Conflict)
         : TypedResults.Problem(
             title: "Already decided",
@@ -143,11 +143,11 @@ internal static class ReorderEndpoints
             statusCode: StatusCodes.Status409Conflict);
 }
 
-/// <summary>What has come of an order.</summary>
+/// <summary>The received quantity of an order.</summary>
 /// <example>{"quantity": 120}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ReceivedUnits
 {
-    /// <summary>All units so far: telling it twice changes nothing.</summary>
+    /// <summary>The total number of units received so far. Sending the same number again changes nothing.</summary>
     public required int Quantity { get; init; }
 }

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Proposals to order stock as a file for spreadsheets.</summary>
+/// <summary>Exports reorder proposals as CSV.</summary>
 internal static class ReorderSheet
 {
     public static FileContentHttpResult Of(IReadOnlyList<ReorderProposal> rows) => CsvFile.Of(

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What was in stock, day by day.</summary>
+/// <summary>Endpoints for daily stock levels.</summary>
 internal static class StockEndpoints
 {
     private const int MostDays = 400;
@@ -48,7 +48,7 @@ internal static class StockEndpoints
 
 /// <summary>The stock of one product.</summary>
 /// <param name="ProductId">The product.</param>
-/// <param name="Name">For people.</param>
+/// <param name="Name">The product name.</param>
 /// <param name="Stock">Units on hand; null if the shop never reported it.</param>
-/// <param name="Days">The last days, oldest first.</param>
+/// <param name="Days">The stock on recent days, oldest first.</param>
 internal sealed record StockAnswer(string ProductId, string Name, int? Stock, IReadOnlyList<StockDay> Days);

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Where stock runs out, lies too long or is not wanted.</summary>
+/// <summary>Endpoints that report stock-outs, overstock and unsold products.</summary>
 internal static class StockHealthEndpoints
 {
     public static void MapStockHealth(this IEndpointRouteBuilder app) =>

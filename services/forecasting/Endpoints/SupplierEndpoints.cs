@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>From whom the shop buys, and on what terms.</summary>
+/// <summary>Endpoints for suppliers and their terms.</summary>
 internal static class SupplierEndpoints
 {
     private const int LongestPage = 500;
@@ -23,7 +23,7 @@ internal static class SupplierEndpoints
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/suppliers/{supplierId}", PutSupplier)
             .WithName(nameof(PutSupplier))
-            .WithSummary("Sets all of a supplier's terms; what is left out follows the settings. They hold for its "
+            .WithSummary("Sets all of a supplier's terms; what is left out follows the settings. They apply to its "
                 + "products, unless these have terms of their own.")
             .WithDescription("Lead time and review must be within the horizon of forecasts; the default cover is "
                 + "shortened to what is left of it. orderCost is what each order of one product costs, apart from its "
@@ -99,26 +99,28 @@ internal static class SupplierEndpoints
     }
 }
 
-/// <summary>A supplier as it is sent.</summary>
+/// <summary>A request to add or replace a supplier.</summary>
 /// <example>{"name": "Stoke Pottery", "leadTimeDays": 7, "minimumQuantity": 24, "packSize": 12}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record SupplierRequest
 {
-    /// <summary>For people; by default the id.</summary>
+    /// <summary>The display name. The default is the ID.</summary>
     public string? Name { get; init; }
 
     /// <summary>Days from an order to its arrival.</summary>
     public int? LeadTimeDays { get; init; }
 
-    /// <summary>Standard deviation of these days: how late or early deliveries are.</summary>
+    /// <summary>The standard deviation of the lead time, in days.</summary>
     public double? LeadTimeDeviation { get; init; }
 
-    /// <summary>Fewest units of a product in an order.</summary>
+    /// <summary>The minimum number of units of a product in an order.</summary>
     public int? MinimumQuantity { get; init; }
 
-    /// <summary>Units that come together: orders are multiples of it.</summary>
+    /// <summary>The number of units in a pack. Order quantities are multiples of it.</summary>
     public int? PackSize { get; init; }
 
-    /// <summary>What an order of one product costs, apart from its goods, minor units of the base currency.</summary>
+    /// <summary>
+    /// The fixed cost of ordering one product, excluding the goods, in minor units of the base currency.
+    /// </summary>
     public long? OrderCost { get; init; }
 }

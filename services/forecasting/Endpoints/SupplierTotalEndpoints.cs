@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What the orders that are due cost, by supplier.</summary>
+/// <summary>Endpoints for the cost of open reorder proposals by supplier.</summary>
 internal static class SupplierTotalEndpoints
 {
     private const int LongestPage = 500;
@@ -17,7 +17,7 @@ internal static class SupplierTotalEndpoints
                 + "file for spreadsheets.")
             .WithDescription("value is that of the goods, at the product's unitCost, else the catalogue's cost; it "
                 + "leaves out proposalsWithoutCost. orderCosts come on top: the product's orderCost, else the "
-                + "supplier's, once per proposal. Products without a supplier share one row. Without limit, an answer "
+                + "supplier's, once per proposal. Products without a supplier share one row. Without limit, a response "
                 + "has 50 rows and a file has all.")
             .RequireScope(Scopes.Read);
 

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>How a product is bought: from whom, how long it takes, in what quantities.</summary>
+/// <summary>Endpoints for a product's supply terms: supplier, lead time and order quantities.</summary>
 internal static class SupplyEndpoints
 {
     public static void MapSupply(this IEndpointRouteBuilder app)
@@ -16,12 +16,12 @@ internal static class SupplyEndpoints
         app.MapGet("/v1/products/{productId}/supply", GetSupply)
             .WithName(nameof(GetSupply))
             .WithSummary("How a product is bought; what is not set follows its supplier's terms or the service's "
-                + "options say.")
+                + "options.")
             .RequireScope(Scopes.Read);
         app.MapPut("/v1/products/{productId}/supply", PutSupply)
             .WithName(nameof(PutSupply))
             .WithSummary("Sets all of it; what is left out follows the supplier's terms or the settings. Stock "
-                + "levels follow with the next run of forecasts, which this asks for.")
+                + "levels follow with the next run of forecasts, which this request starts.")
             .RequireScope(Scopes.Ops);
     }
 
@@ -80,7 +80,7 @@ internal static class SupplyEndpoints
     }
 }
 
-/// <summary>How a product is bought.</summary>
+/// <summary>A product's effective supply terms. Costs are in minor units of the base currency.</summary>
 /// <param name="ProductId">The product's id.</param>
 /// <param name="Supplier">The supplier's id.</param>
 /// <param name="LeadTimeDays">The number of days from an order to its arrival.</param>
@@ -142,18 +142,18 @@ internal sealed record SupplyAnswer(
         supply?.OrderCost);
 }
 
-/// <summary>How a product is bought, as it is sent.</summary>
+/// <summary>A request to set a product's supply terms.</summary>
 /// <example>{"leadTimeDays": 7, "serviceLevel": 0.95, "packSize": 12, "unitCost": 350}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record SupplyRequest
 {
-    /// <summary>Who sells it to the shop.</summary>
+    /// <summary>The ID of the supplier.</summary>
     public string? Supplier { get; init; }
 
     /// <summary>Days from an order to its arrival.</summary>
     public int? LeadTimeDays { get; init; }
 
-    /// <summary>Standard deviation of these days: how late or early deliveries are.</summary>
+    /// <summary>The standard deviation of the lead time, in days.</summary>
     public double? LeadTimeDeviation { get; init; }
 
     /// <summary>Days of demand that an order covers beyond the reorder point.</summary>
@@ -162,32 +162,41 @@ internal sealed record SupplyRequest
     /// <summary>Probability that the stock lasts until the next delivery.</summary>
     public double? ServiceLevel { get; init; }
 
-    /// <summary>What a unit short costs, minor units of the base currency; with <see cref="HoldingCost"/> in place of a
-    /// service level.</summary>
+    /// <summary>
+    /// The cost of being one unit short, in minor units of the base currency. Together with <see cref="HoldingCost"/>,
+    /// it replaces the service level.
+    /// </summary>
     public long? ShortageCost { get; init; }
 
-    /// <summary>What a unit costs that is left when the next order comes, or after the last day of sale.</summary>
+    /// <summary>
+    /// The cost of one unit left over at the next delivery or after the last day of sale, in minor units of the base
+    /// currency.
+    /// </summary>
     public long? HoldingCost { get; init; }
 
-    /// <summary>What placing an order costs, apart from its goods, minor units of the base currency: in place of
-    /// <see cref="CoverDays"/>, which follow from it.</summary>
+    /// <summary>
+    /// The fixed cost of an order, excluding the goods, in minor units of the base currency. It replaces
+    /// <see cref="CoverDays"/>, which is derived from it.
+    /// </summary>
     public long? OrderCost { get; init; }
 
-    /// <summary>order_up_to (default), fixed_quantity, base_stock (order what was sold), or once.</summary>
+    /// <summary>
+    /// The replenishment policy: order_up_to (default), fixed_quantity, base_stock (reorder what was sold) or once.
+    /// </summary>
     public string? Policy { get; init; }
 
-    /// <summary>Units of each order under fixed_quantity.</summary>
+    /// <summary>The number of units in each order, for the fixed_quantity policy.</summary>
     public int? OrderQuantity { get; init; }
 
-    /// <summary>Last day of sale under once, in the shop's time zone.</summary>
+    /// <summary>The last day of sale in the shop's time zone, for the once policy.</summary>
     public DateOnly? LastDay { get; init; }
 
-    /// <summary>Fewest units of an order.</summary>
+    /// <summary>The minimum number of units in an order.</summary>
     public int? MinimumQuantity { get; init; }
 
-    /// <summary>Units that come together: orders are multiples of it.</summary>
+    /// <summary>The number of units in a pack. Order quantities are multiples of it.</summary>
     public int? PackSize { get; init; }
 
-    /// <summary>What one unit costs the shop, minor units of the base currency.</summary>
+    /// <summary>The purchase cost of one unit, in minor units of the base currency.</summary>
     public long? UnitCost { get; init; }
 }

@@ -2,17 +2,17 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>What is refused of the way in which a product is bought, by request or in a sheet.</summary>
+/// <summary>Validates supply terms from a request or a file.</summary>
 internal static class SupplyRules
 {
     private const string UpTo = "order_up_to";
     private static readonly string[] _policies = [UpTo, "fixed_quantity", "base_stock", "once"];
 
-    /// <param name="sent">What was sent.</param>
-    /// <param name="supplierDays">Lead time of its supplier; null if nothing is known of it.</param>
-    /// <param name="today">The shop's day.</param>
-    /// <param name="options">What holds where nothing is set.</param>
-    /// <returns>By field; empty if all can be.</returns>
+    /// <param name="sent">The terms to validate.</param>
+    /// <param name="supplierDays">The supplier's lead time, or null if it is unknown.</param>
+    /// <param name="today">The current day in the shop's time zone.</param>
+    /// <param name="options">The defaults for terms that are not set.</param>
+    /// <returns>The validation errors by field.</returns>
     public static Dictionary<string, string[]> ProblemsOf(
         ProductSupply sent, int? supplierDays, DateOnly today, ForecastingOptions options)
     {
@@ -30,7 +30,7 @@ internal static class SupplyRules
         return terms.Problems;
     }
 
-    /// <summary>The same of a supplier's terms, which must also suit those of its products.</summary>
+    /// <summary>Validates a supplier's terms, which must also be compatible with those of its products.</summary>
     public static async Task<Dictionary<string, string[]>> ProblemsOfAsync(
         Supplier sent, SupplierStore suppliers, ForecastingOptions options, CancellationToken cancellation)
     {
@@ -44,7 +44,7 @@ internal static class SupplyRules
         if (terms.Problems.Count == 0
             && await suppliers.FindTooFarAsync(sent.SupplierId, cover, cancellation) is { } product)
         {
-            terms.Check(false, "leadTimeDays", $"Forecasts do not reach over this and the coverDays of {product}.");
+            terms.Check(false, "leadTimeDays", $"This plus the coverDays of {product} exceeds the horizon.");
         }
 
         return terms.Problems;
@@ -84,17 +84,17 @@ internal static class SupplyRules
             sent.OrderCost is null
                 || (sent.OrderCost >= 0 && sent.CoverDays is null && sent.Policy is null or UpTo),
             "orderCost",
-            "At least 0, of order_up_to without coverDays: these follow from it.");
+            "At least 0, and only for order_up_to without coverDays, which it determines.");
     }
 }
 
-/// <summary>Collects what cannot hold of the terms on which something is bought.</summary>
+/// <summary>Collects the validation errors of supply terms.</summary>
 internal sealed class SupplyTerms(ForecastingOptions options)
 {
     public const int LongestId = 100;
     public const int MostUnits = 1_000_000;
 
-    /// <summary>By field.</summary>
+    /// <summary>The errors by field.</summary>
     public Dictionary<string, string[]> Problems { get; } = [];
 
     public void Check(bool isRight, string field, string problem)
@@ -114,7 +114,10 @@ internal sealed class SupplyTerms(ForecastingOptions options)
         Check(pack is not (< 1 or > MostUnits), "packSize", $"1 to {MostUnits}.");
     }
 
-    /// <summary>Null is as the options say; their cover is shortened to what forecasts reach.</summary>
+    /// <summary>
+    /// Checks that the terms fit within the forecast horizon. Null values use the options, and the default cover is
+    /// shortened to fit.
+    /// </summary>
     public void CheckReach(int? leadTimeDays, double? deviation, int? coverDays)
     {
         Check(leadTimeDays is not < 0, "leadTimeDays", "At least 0.");

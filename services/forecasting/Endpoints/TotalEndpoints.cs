@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Endpoints;
 
-/// <summary>Expected demand of categories, days and the whole shop.</summary>
+/// <summary>Endpoints for the expected demand of categories, days and the entire shop.</summary>
 internal static class TotalEndpoints
 {
     private const int LongestPage = 500;
@@ -17,8 +17,8 @@ internal static class TotalEndpoints
             .WithSummary("Units, with intervals, and revenue of the next 28 days, by shop, category or day, as the "
                 + "forecasts of the products add up; category: only of what is in it and below it. format=csv gives a "
                 + "file for spreadsheets.")
-            .WithDescription("Without limit, an answer has 50 rows and a file has all. A category without any product "
-                + "is refused.")
+            .WithDescription("Without limit, a response has 50 rows and a file has all. A category without any product "
+                + "is rejected.")
             .RequireScope(Scopes.Read);
 
     private static async Task<Results<Ok<IReadOnlyList<DemandTotal>>, FileContentHttpResult, ValidationProblem>>

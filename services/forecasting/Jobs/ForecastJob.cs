@@ -9,8 +9,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Forecasting.Jobs;
 
 /// <summary>
-/// Forecasts every product that sells, and between such runs those that sold. A run goes batch by batch, with the
-/// cursor saved in the batch's transaction, so that this replica or another goes on where it stopped.
+/// Forecasts all active products in runs, and updates products that sold between runs. A run saves its cursor in each
+/// batch's transaction, so that any replica can resume it.
 /// </summary>
 internal sealed partial class ForecastJob(
     SalesStore sales,
@@ -48,7 +48,7 @@ internal sealed partial class ForecastJob(
             return;
         }
 
-        // The first sale of a new day starts a run: all forecasts begin on the same day.
+        // The first sale of a new day starts a run, so that all forecasts have the same origin.
         if (fresh?.Origin == lastDay)
         {
             await updates.UpdateAsync(fresh.RunId, lastDay, cancellation);
@@ -90,7 +90,7 @@ internal sealed partial class ForecastJob(
         LogDone(run.RunId, products, elapsed);
     }
 
-    // What is judged later must not know any of the sales that it is judged by.
+    // Forecasts that are evaluated later must not use any of the sales that they are evaluated against.
     private async Task ForecastBatchAsync(
         IReadOnlyList<ProductHistory> batch, LearntShop learnt, CancellationToken cancellation)
     {

@@ -5,8 +5,8 @@ using Ecom.Forecasting.Storage;
 namespace Ecom.Forecasting.Jobs;
 
 /// <summary>
-/// Between runs, forecasts the products again whose sales or method changed, with what the last run learnt. Part of
-/// <see cref="ForecastJob"/>, whose lease keeps it apart from runs and from other replicas.
+/// Updates the forecasts of products whose sales or method changed between runs, using the last run's models. It is
+/// part of <see cref="ForecastJob"/>, whose lease prevents overlap with runs and other replicas.
 /// </summary>
 internal sealed class ForecastUpdates(
     LatestLearning learning,
@@ -15,7 +15,7 @@ internal sealed class ForecastUpdates(
     ForecastStore forecasts,
     TimeProvider clock)
 {
-    // In a shop that sells all the time, updates rest so many times as long as they work.
+    // In a shop with constant sales, updates pause this many times as long as they run.
     private const int Rest = 20;
 
     private static readonly TimeSpan _longestRest = TimeSpan.FromMinutes(1);
@@ -25,10 +25,10 @@ internal sealed class ForecastUpdates(
     /// <summary>Whether the next update has to wait.</summary>
     public bool IsResting => Stopwatch.GetElapsedTime(_rest.Since) < _rest.Length;
 
-    /// <summary>Updates a batch of stale forecasts, those that have waited longest.</summary>
+    /// <summary>Updates a batch of the forecasts that have been stale longest.</summary>
     /// <param name="runId">The last run.</param>
-    /// <param name="origin">Its last whole day.</param>
-    /// <param name="cancellation">Stops it; they stay stale.</param>
+    /// <param name="origin">The last complete day of that run.</param>
+    /// <param name="cancellation">Cancels the update, which leaves the forecasts stale.</param>
     public async Task UpdateAsync(long runId, DateOnly origin, CancellationToken cancellation)
     {
         var learnt = await learning.OfRunAsync(runId, origin, cancellation);

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Jobs;
 
-/// <summary>Keeps the proposals to order in line with stock and forecasts.</summary>
+/// <summary>Keeps reorder proposals up to date with stock and forecasts.</summary>
 internal sealed partial class ReorderJob(
     ReorderStore proposals,
     IOptions<ForecastingOptions> options,
@@ -16,8 +16,8 @@ internal sealed partial class ReorderJob(
     private long? _revisedInMinute;
 
     /// <summary>
-    /// Revises them after a change, and once in each minute for what time alone brings: a day that turns, an order that
-    /// is late, a sale that begins or ends, a dismissal that runs out.
+    /// Revises the proposals after a change, and once a minute for time-based changes: a new day, a late order, the
+    /// start or end of availability, or an expired dismissal.
     /// </summary>
     public async Task LookAsync(CancellationToken cancellation)
     {

@@ -3,7 +3,7 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Forecasting.Jobs;
 
-/// <summary>Lowers stock by what is sold, for shops that do not tell it after each sale.</summary>
+/// <summary>Subtracts sales from the stock, for shops that do not report stock after each sale.</summary>
 internal sealed class StockJob(StockStore stock, Leases leases, ILogger<StockJob> logger)
     : LeasedJob("stock", TimeSpan.FromMinutes(1), leases, logger)
 {

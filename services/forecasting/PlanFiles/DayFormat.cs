@@ -3,8 +3,10 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Forecasting.PlanFiles;
 
-/// <summary>Reads days as spreadsheets of any country write them.</summary>
-/// <remarks>03/04/2027 is one of two days. Which one another day of the same file may tell: 25/12/2027.</remarks>
+/// <summary>Parses dates in the formats that spreadsheets of any country use.</summary>
+/// <remarks>
+/// A date such as 03/04/2027 is ambiguous. Another date in the same file, such as 25/12/2027, can resolve the order.
+/// </remarks>
 internal sealed partial class DayFormat
 {
     private readonly DateOrder? _order;
@@ -17,7 +19,7 @@ internal sealed partial class DayFormat
         _order = hasDayFirst == hasMonthFirst ? null : hasDayFirst ? DateOrder.DayFirst : DateOrder.MonthFirst;
     }
 
-    /// <returns>The day, or why it is none.</returns>
+    /// <returns>The date, or the reason why the text is invalid.</returns>
     public (DateOnly Day, string? Problem) Read(string text)
     {
         if (Parse(text) is not { } date)
@@ -31,14 +33,14 @@ internal sealed partial class DayFormat
             : DateOrder.MonthFirst;
         if (order is null)
         {
-            return (default, $"'{text}' can be two days: write {year}-{date.Second:00}-{date.First:00} or "
+            return (default, $"'{text}' is ambiguous: write {year}-{date.Second:00}-{date.First:00} or "
                 + $"{year}-{date.First:00}-{date.Second:00}.");
         }
 
         // The year is taken as written, because ToDate would read 0001 as 2001.
         return year > 0 && date.ToDate(order.Value) is { } day
             ? (new DateOnly(year, day.Month, day.Day), null)
-            : (default, $"'{text}' is not a day of the calendar.");
+            : (default, $"'{text}' is not a valid date.");
     }
 
     private static DateNumbers? Parse(string text) =>

@@ -3,17 +3,19 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Forecasting.PlanFiles;
 
-/// <summary>The text of a file, however it was saved.</summary>
+/// <summary>The decoded text of a file in any encoding.</summary>
 /// <param name="Text">The text, without a byte-order mark.</param>
-/// <param name="Encoding">How it was saved; what is no Unicode tells that nowhere, so it is worth a look.</param>
+/// <param name="Encoding">
+/// The detected encoding. Non-Unicode files do not declare theirs, so users should check it.
+/// </param>
 internal sealed record FileText(string Text, string Encoding)
 {
-    // What spreadsheets on Windows save a CSV file in, in Western Europe and America.
+    // The encoding that Windows spreadsheets use for CSV in Western Europe and the Americas.
     private const string Windows = "windows-1252";
 
     /// <param name="bytes">The file.</param>
-    /// <param name="charset">What its sender calls its code page; null if nothing.</param>
-    /// <exception cref="BadHttpRequestException">It holds no text, or the code page is unknown.</exception>
+    /// <param name="charset">The charset that the sender declared, or null.</param>
+    /// <exception cref="BadHttpRequestException">The file is not text, or the charset is unknown.</exception>
     public static FileText Of(byte[] bytes, string? charset)
     {
         var name = charset is null || charset.Equals("utf-8", StringComparison.OrdinalIgnoreCase) ? Windows : charset;
@@ -29,7 +31,7 @@ internal sealed record FileText(string Text, string Encoding)
 
         if (detected.IsBroken)
         {
-            throw new BadHttpRequestException("Some letters of this file are damaged. Save it as UTF-8 again.");
+            throw new BadHttpRequestException("This file has corrupt characters. Save it as UTF-8 again.");
         }
 
         var text = detected.Encoding.GetString(bytes).TrimStart('\uFEFF');

@@ -6,12 +6,12 @@ using Microsoft.Net.Http.Headers;
 
 namespace Ecom.Forecasting.PlanFiles;
 
-/// <summary>A file that planners keep as a sheet: the right lines are taken, the wrong ones listed.</summary>
+/// <summary>An uploaded planning spreadsheet. Valid lines are accepted and invalid ones are reported.</summary>
 internal sealed class PlanFile
 {
     private const int MostLines = 20_000;
 
-    // Above the header may stand a title.
+    // The header may be preceded by a title.
     private const int HighestHeader = 10;
 
     private readonly List<WrongLine> _wrong = [];
@@ -20,11 +20,11 @@ internal sealed class PlanFile
 
     private PlanFile(FileText text, PlanLine[] lines) => (_text, _lines) = (text, lines);
 
-    /// <param name="request">Its body is the file.</param>
-    /// <param name="needed">Columns that it must have.</param>
-    /// <param name="others">Columns that it may have.</param>
-    /// <param name="cancellation">Stops reading.</param>
-    /// <exception cref="BadHttpRequestException">It is no such file.</exception>
+    /// <param name="request">The request whose body is the file.</param>
+    /// <param name="needed">The required columns.</param>
+    /// <param name="others">The optional columns.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <exception cref="BadHttpRequestException">The body is not a valid file with these columns.</exception>
     public static async Task<PlanFile> ReadAsync(
         HttpRequest request, string[] needed, string[] others, CancellationToken cancellation)
     {
@@ -42,7 +42,7 @@ internal sealed class PlanFile
         }
     }
 
-    /// <summary>Reads the lines one after the other; what cannot be read is listed as wrong.</summary>
+    /// <summary>Parses the lines in order and rejects those that cannot be parsed.</summary>
     public IEnumerable<(PlanLine Line, T Value)> Read<T>(Func<PlanLine, T> read)
     {
         foreach (var line in _lines)
@@ -68,11 +68,11 @@ internal sealed class PlanFile
         }
     }
 
-    /// <summary>Lists a line as wrong.</summary>
+    /// <summary>Reports a line as invalid.</summary>
     public void Refuse(PlanLine line, string field, string reason) =>
         _wrong.Add(new WrongLine(line.Number, field, ErrorText.Shorten(reason)));
 
-    /// <summary>What came of the file.</summary>
+    /// <summary>Returns the result of the import.</summary>
     public FileAnswer Answer() => new(
         _lines.Length, _lines.Length - _wrong.Count, _text.Encoding, [.. _wrong.OrderBy(wrong => wrong.Line)]);
 
@@ -98,7 +98,7 @@ internal sealed class PlanFile
         {
             throw new BadHttpRequestException(
                 $"Line {header.Line} names {string.Join(", ", wrong)}, which is unknown or listed twice. "
-                    + $"Known are {string.Join(", ", known)}.");
+                    + $"The known columns are {string.Join(", ", known)}.");
         }
 
         var rows = ReadRows(text, separator).SkipWhile(row => row.Line <= header.Line).Take(MostLines + 1)
@@ -127,14 +127,14 @@ internal sealed class PlanFile
     private sealed record Row(int Line, string[] Fields);
 }
 
-/// <summary>What came of a file.</summary>
-/// <param name="Lines">Lines below the header that hold anything.</param>
-/// <param name="Taken">Lines that were taken, or were there already.</param>
-/// <param name="Encoding">How the file was read.</param>
-/// <param name="Wrong">The other lines.</param>
+/// <summary>The result of importing a file.</summary>
+/// <param name="Lines">The number of non-empty lines below the header.</param>
+/// <param name="Taken">The number of lines that were saved or already existed.</param>
+/// <param name="Encoding">The encoding that the file was read with.</param>
+/// <param name="Wrong">The rejected lines.</param>
 internal sealed record FileAnswer(int Lines, int Taken, string Encoding, IReadOnlyList<WrongLine> Wrong);
 
-/// <summary>A line that was not taken: its number in the file, the column, and the reason.</summary>
+/// <summary>A rejected line with its line number, the column and the reason.</summary>
 /// <param name="Line">The line number in the file.</param>
 /// <param name="Field">The name of the column.</param>
 /// <param name="Reason">Why the line was rejected.</param>

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Ecom.Forecasting.PlanFiles;
 
 /// <summary>One line of a file, read column by column.</summary>
-/// <exception cref="WrongFieldException">Of every method: the field cannot be read.</exception>
+/// <exception cref="WrongFieldException">Thrown by any method if the field cannot be parsed.</exception>
 internal sealed partial class PlanLine(int number, string[] columns, string[] fields, DayFormat days)
 {
     private const double MostMoney = 1e15;
@@ -14,11 +14,11 @@ internal sealed partial class PlanLine(int number, string[] columns, string[] fi
     /// <summary>Line of the file, from 1.</summary>
     public int Number => number;
 
-    /// <summary>What stands where the header has no column; null if nothing does.</summary>
+    /// <summary>The first value that has no column in the header, or null.</summary>
     public string? Stray => fields.Where((text, at) =>
         text.Length > 0 && (at >= columns.Length || columns[at].Length == 0)).FirstOrDefault();
 
-    /// <summary>Whether the file has a column, filled or not.</summary>
+    /// <summary>Returns whether the file has a column, even if it is empty.</summary>
     public bool Has(string column) => columns.Contains(column);
 
     /// <returns>Null if the field is empty.</returns>
@@ -31,7 +31,7 @@ internal sealed partial class PlanLine(int number, string[] columns, string[] fi
     public string NeededText(string column) =>
         Text(column) ?? throw new WrongFieldException(column, "This is missing.");
 
-    /// <summary>Several texts, with commas, semicolons or upright strokes between them.</summary>
+    /// <summary>Returns the values of a field, split at commas, semicolons or vertical bars.</summary>
     public string[]? Items(string column) => Text(column)?.Split(
         _betweenItems, StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
@@ -44,7 +44,9 @@ internal sealed partial class PlanLine(int number, string[] columns, string[] fi
     /// <returns>Null if the field is empty.</returns>
     public DateOnly? Day(string column) => Text(column) is null ? null : NeededDay(column);
 
-    /// <summary>What the line tells, by its column id, else by its name: the same name comes again each year.</summary>
+    /// <summary>
+    /// Returns the id column, or else the name and first day, because the same name recurs every year.
+    /// </summary>
     public string IdFor(DateOnly firstDay) => Text("id")
         ?? (Text("name") is { } name ? $"{name} {firstDay:yyyy-MM-dd}" : null)
         ?? throw new WrongFieldException("id", "An id or a name is needed.");
@@ -57,13 +59,13 @@ internal sealed partial class PlanLine(int number, string[] columns, string[] fi
     public double NeededShare(string column) => Share(column) ?? throw new WrongFieldException(
         column, "This is missing.");
 
-    /// <summary>By what something is multiplied: 1.2, 120 %, or the change with its sign, +20 % or -20 %.</summary>
+    /// <summary>Parses a factor such as 1.2 or 120 %, or a signed change such as +20 % or -20 %.</summary>
     public double NeededFactor(string column) =>
         NeededText(column) is ['+' or '-' or '\u2212', .., '%'] text
             ? 1 + ((text[0] == '+' ? 1 : -1) * Decimal(column, text[1..^1]) / 100)
             : NeededShare(column);
 
-    /// <summary>A number that may have a thousand or more: 1.000 can be two numbers, and is refused.</summary>
+    /// <summary>Parses a number that can exceed a thousand. An ambiguous value such as 1.000 is rejected.</summary>
     public double? Amount(string column) => Text(column) is not { } text ? null
         : TwoNumbers().IsMatch(text) ? throw new WrongFieldException(
             column, $"'{text}' is ambiguous: write it without a thousands separator.")
@@ -73,9 +75,9 @@ internal sealed partial class PlanLine(int number, string[] columns, string[] fi
         : value == Math.Truncate(value) && Math.Abs(value) <= int.MaxValue ? (int)value
         : throw new WrongFieldException(column, $"'{Text(column)}' is not a whole number.");
 
-    /// <summary>An amount as people write it, such as 12.99, in minor units.</summary>
+    /// <summary>Parses an amount in major units, such as 12.99, and returns it in minor units.</summary>
     /// <param name="column">The column.</param>
-    /// <param name="digits">Digits after the point that its currency has.</param>
+    /// <param name="digits">The number of decimal places of the currency.</param>
     public long NeededMoney(string column, int digits)
     {
         NeededText(column);
@@ -88,7 +90,7 @@ internal sealed partial class PlanLine(int number, string[] columns, string[] fi
     /// <returns>Null if the field is empty.</returns>
     public long? Money(string column, int digits) => Text(column) is null ? null : NeededMoney(column, digits);
 
-    // Of a comma and a point the last one begins the decimals.
+    // If there is both a comma and a point, the last one is the decimal separator.
     private static double Decimal(string column, string text)
     {
         var digits = Spaces().Replace(text, "");
@@ -109,7 +111,7 @@ internal sealed partial class PlanLine(int number, string[] columns, string[] fi
     private static partial Regex Spaces();
 }
 
-/// <summary>A field of a line cannot be read.</summary>
+/// <summary>Thrown when a field of a line cannot be parsed.</summary>
 internal sealed class WrongFieldException(string column, string reason) : Exception(reason)
 {
     public string Column => column;

@@ -3,22 +3,22 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.Forecasting.PlanFiles;
 
-/// <summary>Promotions in a file: each in one line, or in one for each of its products.</summary>
+/// <summary>Imports promotions from a file. Each has one line, or one line per product.</summary>
 internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
 {
     public static string[] Needed { get; } = ["discount", "firstDay", "lastDay"];
 
     public static string[] Others { get; } = ["id", "name", "category", "products"];
 
-    /// <summary>Saves what can be.</summary>
-    /// <param name="by">Client of the key that sent them.</param>
-    /// <param name="at">When.</param>
-    /// <param name="cancellation">Stops between two of them.</param>
+    /// <summary>Saves the valid promotions and rejects the others.</summary>
+    /// <param name="by">The client name of the API key.</param>
+    /// <param name="at">The time of the change.</param>
+    /// <param name="cancellation">Cancels the import between two promotions.</param>
     public async Task SaveAsync(string by, DateTimeOffset at, CancellationToken cancellation)
     {
         var left = file.Read(Of).GroupBy(one => one.Value.Id).Select(Together).ToList();
 
-        // A promotion may take days that another one of the file leaves: it is tried again after that.
+        // A promotion may need days that another one in the file frees, so rejected ones are retried.
         for (var before = left.Count + 1; left.Count > 0 && left.Count < before;)
         {
             before = left.Count;
@@ -65,7 +65,7 @@ internal sealed class PromotionFile(PlanFile file, PromotionStore promotions)
                 && one.Value.Promotion.Products is null == first.Products is null);
         foreach (var (line, _) in alike[false])
         {
-            file.Refuse(line, "id", $"Another line for \"{lines.Key}\" differs and counts.");
+            file.Refuse(line, "id", $"Another line for \"{lines.Key}\" differs and is used instead.");
         }
 
         return new Entry(lines.Key, [.. alike[true].Select(one => one.Line)], first with

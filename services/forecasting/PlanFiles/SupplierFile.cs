@@ -4,7 +4,7 @@ using Ecom.ServiceDefaults;
 
 namespace Ecom.Forecasting.PlanFiles;
 
-/// <summary>Suppliers and their terms, in a file. What it has no column for stays as it was.</summary>
+/// <summary>Imports suppliers and their terms from a file. Terms without a column are unchanged.</summary>
 internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, ForecastingOptions options, Shop shop)
 {
     public static string[] Needed { get; } = ["supplier"];
@@ -12,10 +12,10 @@ internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, Forec
     public static string[] Others { get; } =
         ["name", "leadTimeDays", "leadTimeDeviation", "minimumQuantity", "packSize", "orderCost"];
 
-    /// <summary>Saves what can be.</summary>
-    /// <param name="by">Client of the key that sent it.</param>
-    /// <param name="at">When.</param>
-    /// <param name="cancellation">Stops between two lines.</param>
+    /// <summary>Saves the valid lines and rejects the others.</summary>
+    /// <param name="by">The client name of the API key.</param>
+    /// <param name="at">The time of the change.</param>
+    /// <param name="cancellation">Cancels the import between two lines.</param>
     public async Task SaveAsync(string by, DateTimeOffset at, CancellationToken cancellation)
     {
         var known = (await suppliers.ReadAsync(null, 0, int.MaxValue, cancellation))

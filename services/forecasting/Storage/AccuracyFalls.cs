@@ -6,27 +6,28 @@ using Npgsql;
 namespace Ecom.Forecasting.Storage;
 
 /// <summary>
-/// Tells when forecasts come out much worse than they did: table <c>accuracy_falls</c>. A fall shows with a new day of
-/// sales, so the run that finds it has just learnt from scratch. But somebody should look for what has changed in the
-/// shop or in its data.
+/// Detects sharp drops in forecast accuracy and stores them in the table <c>accuracy_falls</c>. A drop appears with a
+/// new day of sales, so the run that finds it has already retrained. Someone should check what changed in the shop or
+/// its data.
 /// </summary>
 internal sealed class AccuracyFalls(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
 {
     public const string Model = "demand";
     public const string Metric = "accuracy28Days";
 
-    // The error of a week's forecasts against that of the eight weeks before: those of quiet shops differ by a quarter.
+    // The maximum ratio of a week's error to that of the previous eight weeks. In stable shops they differ by a
+    // quarter.
     private const double Tolerance = 1.3;
     private const int FewestWeeks = 4;
     private const int FewestSold = 100;
 
-    // One fall is one piece of news, although its weeks stay bad.
+    // A drop is reported once, even if the following weeks stay bad.
     private const int QuietDays = 28;
 
-    /// <summary>Looks at the forecasts whose four weeks are over.</summary>
+    /// <summary>Checks the forecasts whose four weeks have ended for a drop in accuracy.</summary>
     /// <param name="run">Number of the forecast run that compared them.</param>
     /// <param name="lastDay">Last day whose sales are known.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task<AccuracyFall?> FindAsync(long run, DateOnly lastDay, CancellationToken cancellation)
     {
         const string Sql = """
@@ -73,7 +74,7 @@ internal sealed class AccuracyFalls(NpgsqlDataSource database, Outbox outbox, Ti
         return fall;
     }
 
-    /// <summary>Falls that were found, the newest first.</summary>
+    /// <summary>Returns the detected drops, newest first.</summary>
     public async Task<IReadOnlyList<AccuracyFall>> ReadAsync(int skip, int count, CancellationToken cancellation)
     {
         return await database.QueryAsync<AccuracyFall>(
@@ -83,8 +84,10 @@ internal sealed class AccuracyFalls(NpgsqlDataSource database, Outbox outbox, Ti
     }
 }
 
-/// <summary>A week whose forecasts came out much worse than those of the weeks before.</summary>
-/// <param name="FoundOn">Last day of sales that it was found with; the forecasts are four to five weeks older.</param>
-/// <param name="Accuracy">1 less the sum of the absolute errors over what was sold.</param>
-/// <param name="Expected">The same, of the weeks before.</param>
+/// <summary>A week whose forecasts were much less accurate than those of the previous weeks.</summary>
+/// <param name="FoundOn">
+/// The last day of sales when the drop was detected. The forecasts are four to five weeks older.
+/// </param>
+/// <param name="Accuracy">One minus the sum of absolute errors divided by the units sold.</param>
+/// <param name="Expected">The accuracy of the previous weeks.</param>
 internal sealed record AccuracyFall(DateOnly FoundOn, double Accuracy, double Expected);

@@ -4,10 +4,10 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>Corrections of forecasts by hand, and whether they helped: table <c>corrections</c>.</summary>
+/// <summary>Stores manual forecast corrections, and whether they helped, in the table <c>corrections</c>.</summary>
 internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
-    /// <summary>Corrections of some products that end after a day.</summary>
+    /// <summary>Returns the given products' corrections that end after a day.</summary>
     public async Task<ILookup<string, Correction>> ReadAsync(
         string[] productIds, DateOnly after, CancellationToken cancellation)
     {
@@ -18,11 +18,11 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
         return rows.ToLookup(correction => correction.ProductId, StringComparer.Ordinal);
     }
 
-    /// <summary>Corrections, the newest first, with what was sold on their days once these are over.</summary>
-    /// <param name="productId">Only of this product; null for all.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <summary>Returns corrections, newest first, with the actual sales once their days have passed.</summary>
+    /// <param name="productId">The product to filter by, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<Correction>> ReadAllAsync(
         string? productId, int skip, int count, CancellationToken cancellation)
     {
@@ -46,7 +46,7 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
             Sql, new { productId, skip, count, today = shop.DayOf(clock.GetUtcNow()) }, cancellation);
     }
 
-    /// <summary>Saves a correction, in place of the one that had its id.</summary>
+    /// <summary>Adds or replaces a correction.</summary>
     /// <returns>False if another correction covers some of its days.</returns>
     public async Task<bool> SaveAsync(Correction correction, CancellationToken cancellation)
     {
@@ -68,14 +68,14 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
         return await database.ExecuteAsync(Sql, correction, cancellation) > 0;
     }
 
-    /// <returns>False if there is none of this id.</returns>
+    /// <returns>False if the correction does not exist.</returns>
     public async Task<bool> DeleteAsync(Guid correctionId, CancellationToken cancellation)
     {
         return await database.ExecuteAsync(
             "delete from corrections where correction_id = @correctionId", new { correctionId }, cancellation) > 0;
     }
 
-    /// <summary>Keeps what a forecast says of days that have not begun, to be compared with what comes.</summary>
+    /// <summary>Stores the forecast units for the corrected days, for later comparison with actual sales.</summary>
     public async Task KeepAsync(IReadOnlyCollection<Correction> corrections, CancellationToken cancellation)
     {
         if (corrections.Count > 0)
@@ -93,49 +93,53 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
     }
 }
 
-/// <summary>More or less demand than a forecast knows of, on some days.</summary>
+/// <summary>A manual adjustment of a product's forecast demand for a range of days.</summary>
 internal sealed record Correction
 {
     public required Guid CorrectionId { get; init; }
 
     public required string ProductId { get; init; }
 
-    /// <summary>Demand against what is forecast without it: 1.5 is half as much again.</summary>
+    /// <summary>The factor that the forecast demand is multiplied by: 1.5 means 50 % more.</summary>
     public required double Factor { get; init; }
 
     public required DateOnly FirstDay { get; init; }
 
-    /// <summary>Last day, which still counts.</summary>
+    /// <summary>Last day, inclusive.</summary>
     public required DateOnly LastDay { get; init; }
 
     public required string Reason { get; init; }
 
     public required DateTimeOffset MadeAt { get; init; }
 
-    /// <summary>Client of the key that made it.</summary>
+    /// <summary>The client name of the API key that made the correction.</summary>
     public required string MadeBy { get; init; }
 
-    /// <summary>First of its days that were forecast, on which it is judged; null until there are any.</summary>
+    /// <summary>
+    /// The first day on which the correction is evaluated, or null until one of its days has been forecast.
+    /// </summary>
     public DateOnly? JudgedFrom { get; init; }
 
-    /// <summary>Last of these days: before its own last day if it is longer than the horizon.</summary>
+    /// <summary>
+    /// The last evaluated day. It is before the correction's last day if that lies beyond the horizon.
+    /// </summary>
     public DateOnly? JudgedUntil { get; init; }
 
-    /// <summary>Units sold on the judged days; null until they are over.</summary>
+    /// <summary>The units sold on the evaluated days, or null until they have passed.</summary>
     public long? JudgedSold { get; init; }
 
-    /// <summary>Units that were forecast for the judged days without it.</summary>
+    /// <summary>The units forecast for the evaluated days without the correction.</summary>
     public double? Uncorrected { get; init; }
 
-    /// <summary>Units that were forecast for them with it.</summary>
+    /// <summary>The units forecast for the evaluated days with the correction.</summary>
     public double? Corrected { get; init; }
 
-    /// <summary>Units sold on its days; null until they are over.</summary>
+    /// <summary>The units sold on all of the correction's days, or null until they have passed.</summary>
     public long? Sold { get; init; }
 
     /// <summary>
-    /// Whether the forecast was nearer with it than without; null until the judged days are over, and for a factor
-    /// of 0.
+    /// Whether the correction brought the forecast closer to actual sales. It is null until the evaluated days have
+    /// passed, and for a factor of 0.
     /// </summary>
     public bool? HasHelped => JudgedSold is { } sold && Uncorrected is { } before && Corrected is { } after
         ? Math.Abs(after - sold) < Math.Abs(before - sold)

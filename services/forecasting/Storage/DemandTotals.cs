@@ -5,10 +5,10 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>Expected demand of categories, days and the whole shop: the forecasts of the products added up.</summary>
+/// <summary>Sums product forecasts into the expected demand of categories, days and the entire shop.</summary>
 internal sealed class DemandTotals(NpgsqlDataSource database, TimeProvider clock)
 {
-    // Of a product's 80 % interval, whose ends are so many deviations apart.
+    // The width of an 80 % interval, in standard deviations.
     private const string Width = "2.5631";
 
     // Four weeks of the products that are on sale, day by day.
@@ -21,15 +21,17 @@ internal sealed class DemandTotals(NpgsqlDataSource database, TimeProvider clock
           and (@category::text is null or {StockStore.InCategory})
         """;
 
-    /// <summary>What totals can be grouped by.</summary>
+    /// <summary>The supported groupings.</summary>
     public static IReadOnlyList<string> Groups { get; } = ["shop", "category", "day"];
 
-    /// <summary>Totals of the next four weeks, the greatest first; by day in their order.</summary>
+    /// <summary>
+    /// Returns the totals for the next four weeks, largest first, or in date order when grouped by day.
+    /// </summary>
     /// <param name="by">One of <see cref="Groups"/>.</param>
-    /// <param name="category">Only of the products in it and below it; null for all.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="category">The category to filter by, including subcategories, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<DemandTotal>> ReadAsync(
         string by, string? category, int skip, int count, CancellationToken cancellation)
     {
@@ -93,16 +95,19 @@ internal sealed class DemandTotals(NpgsqlDataSource database, TimeProvider clock
     }
 }
 
-/// <summary>Expected demand of several products together.</summary>
-/// <param name="Group">Category, day, or "shop"; empty for products without category.</param>
-/// <param name="Products">Products in it.</param>
+/// <summary>The combined expected demand of a group of products.</summary>
+/// <param name="Group">The category, the day or "shop". It is empty for products without a category.</param>
+/// <param name="Products">The number of products in the group.</param>
 /// <param name="Units">Expected units.</param>
 /// <param name="Low80">Lower end of the 80 % interval of the units.</param>
-/// <param name="High80">Its upper end.</param>
+/// <param name="High80">Upper end of the 80 % interval.</param>
 /// <param name="Low95">Lower end of the 95 % interval.</param>
-/// <param name="High95">Its upper end.</param>
-/// <param name="Revenue">Minor units of the base currency, of products whose price is known; null if none is.</param>
-/// <param name="ProductsWithoutPrice">Products that the revenue leaves out.</param>
+/// <param name="High95">Upper end of the 95 % interval.</param>
+/// <param name="Revenue">
+/// The expected revenue of the products with a known price, in minor units of the base currency, or null if none has
+/// one.
+/// </param>
+/// <param name="ProductsWithoutPrice">The number of products that the revenue excludes.</param>
 internal sealed record DemandTotal(
     string Group,
     int Products,

@@ -3,14 +3,14 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>Days on which the shop sells otherwise than usual: table <c>events</c>.</summary>
+/// <summary>Stores the days with unusual sales in the table <c>events</c>.</summary>
 internal sealed class EventStore(NpgsqlDataSource database)
 {
-    /// <summary>Events that are not over on a day, by their first day.</summary>
-    /// <param name="from">That day; null for all.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <summary>Returns the events that end on or after a day, ordered by first day.</summary>
+    /// <param name="from">The day, or null for all events.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<SalesEvent>> ReadAsync(
         DateOnly? from, int skip, int count, CancellationToken cancellation)
     {
@@ -24,14 +24,14 @@ internal sealed class EventStore(NpgsqlDataSource database)
         return await database.QueryAsync<SalesEvent>(Sql, new { from, skip, count }, cancellation);
     }
 
-    /// <returns>Null if there is none of this id.</returns>
+    /// <returns>Null if the event does not exist.</returns>
     public async Task<SalesEvent?> FindAsync(string eventId, CancellationToken cancellation)
     {
         return await database.QuerySingleOrDefaultAsync<SalesEvent>(
             "select * from events where event_id = @eventId", new { eventId }, cancellation);
     }
 
-    /// <summary>Saves an event, in place of the one that had its id.</summary>
+    /// <summary>Adds or replaces an event.</summary>
     /// <returns>False if no product is in its category.</returns>
     public async Task<bool> SaveAsync(SalesEvent sent, CancellationToken cancellation)
     {
@@ -48,7 +48,7 @@ internal sealed class EventStore(NpgsqlDataSource database)
         return await database.ExecuteAsync(Sql, sent, cancellation) > 0;
     }
 
-    /// <returns>False if there is none of this id.</returns>
+    /// <returns>False if the event does not exist.</returns>
     public async Task<bool> DeleteAsync(string eventId, CancellationToken cancellation)
     {
         return await database.ExecuteAsync(

@@ -3,10 +3,12 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>Methods that planners have fixed: table <c>fixed_methods</c>. A change makes the forecast stale.</summary>
+/// <summary>
+/// Stores the methods that planners have fixed in the table <c>fixed_methods</c>. A change marks the forecast as stale.
+/// </summary>
 internal sealed class FixedMethodStore(NpgsqlDataSource database)
 {
-    /// <summary>Those of some products, by id.</summary>
+    /// <summary>Returns the fixed methods of the given products, by product ID.</summary>
     public async Task<IReadOnlyDictionary<string, FixedMethod>> ReadAsync(
         string[] productIds, CancellationToken cancellation)
     {
@@ -15,7 +17,7 @@ internal sealed class FixedMethodStore(NpgsqlDataSource database)
         return rows.ToDictionary(row => row.ProductId, StringComparer.Ordinal);
     }
 
-    /// <summary>Saves a method, in place of the one that its product had.</summary>
+    /// <summary>Sets or replaces a product's fixed method.</summary>
     public Task SaveAsync(FixedMethod method, CancellationToken cancellation)
     {
         const string Sql = """
@@ -32,7 +34,7 @@ internal sealed class FixedMethodStore(NpgsqlDataSource database)
         return database.ExecuteAsync(Sql, method, cancellation);
     }
 
-    /// <summary>Leaves the choice to back-tests again.</summary>
+    /// <summary>Removes a product's fixed method, so that back-tests choose again.</summary>
     public Task DeleteAsync(string productId, CancellationToken cancellation)
     {
         const string Sql = """
@@ -44,7 +46,7 @@ internal sealed class FixedMethodStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>The method that a planner wants for a product.</summary>
+/// <summary>The forecasting method that a planner has fixed for a product.</summary>
 internal sealed record FixedMethod
 {
     public required string ProductId { get; init; }
@@ -53,6 +55,6 @@ internal sealed record FixedMethod
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>Client of the key that fixed it.</summary>
+    /// <summary>The client name of the API key that fixed the method.</summary>
     public required string UpdatedBy { get; init; }
 }

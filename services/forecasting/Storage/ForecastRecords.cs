@@ -4,15 +4,15 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>Forecasts of four weeks that are kept, and what came: table <c>forecast_records</c>.</summary>
+/// <summary>Stores four-week forecasts and the actual sales in the table <c>forecast_records</c>.</summary>
 internal sealed class ForecastRecords(NpgsqlDataSource database, Shop shop)
 {
     public const int KeptDays = 400;
 
-    /// <summary>What accuracy can be grouped by.</summary>
+    /// <summary>The supported groupings of accuracy.</summary>
     public static IReadOnlyList<string> Groups { get; } = ["shop", "category", "method", "product", "day"];
 
-    /// <summary>Keeps forecasts in the connection's open transaction; of one day the newest.</summary>
+    /// <summary>Records forecasts in the connection's open transaction. The newest forecast of a day wins.</summary>
     public static Task AddAsync(
         NpgsqlConnection connection, IReadOnlyList<ProductForecast> forecasts, CancellationToken cancellation)
     {
@@ -45,9 +45,11 @@ internal sealed class ForecastRecords(NpgsqlDataSource database, Shop shop)
             cancellation);
     }
 
-    /// <summary>Adds what came to the forecasts whose four weeks are over, and forgets the oldest.</summary>
+    /// <summary>
+    /// Adds the actual sales to forecasts whose four weeks have ended, and deletes the oldest records.
+    /// </summary>
     /// <param name="lastDay">Last day whose sales are known.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task CompareAsync(DateOnly lastDay, CancellationToken cancellation)
     {
         const string Sql = """
@@ -68,12 +70,14 @@ internal sealed class ForecastRecords(NpgsqlDataSource database, Shop shop)
         await database.ExecuteAsync(Sql, new { lastDay, KeptDays, zone = shop.TimeZone.Id }, cancellation);
     }
 
-    /// <summary>How forecasts turned out, by group, those with the most units first; by day the newest first.</summary>
+    /// <summary>
+    /// Returns the forecast accuracy by group, with the most units first, or newest first when grouped by day.
+    /// </summary>
     /// <param name="by">One of <see cref="Groups"/>.</param>
-    /// <param name="from">First day that a forecast may have been made on.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="from">The earliest forecast day to include.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<Accuracy>> ReadAsync(
         string by, DateOnly from, int skip, int count, CancellationToken cancellation)
     {
@@ -105,14 +109,15 @@ internal sealed class ForecastRecords(NpgsqlDataSource database, Shop shop)
 }
 
 /// <summary>
-/// Forecasts against what came, without products that were out of stock. Shares are fractions.
+/// Forecasts compared with actual sales, excluding products that were out of stock. Shares are fractions, not
+/// percentages.
 /// </summary>
 internal sealed record Accuracy
 {
-    /// <summary>Product, category, method, day of the forecasts or week ahead; "shop" for all.</summary>
+    /// <summary>The product, category, method, forecast day or week ahead, or "shop" for the total.</summary>
     public required string Group { get; init; }
 
-    /// <summary>Forecasts whose days are over.</summary>
+    /// <summary>The number of forecasts whose period has ended.</summary>
     public required int Forecasts { get; init; }
 
     /// <summary>The number of units sold.</summary>
@@ -121,18 +126,20 @@ internal sealed record Accuracy
     /// <summary>The number of units forecast.</summary>
     public required double Expected { get; init; }
 
-    /// <summary>Sum of the absolute errors over what was sold; null if nothing was.</summary>
+    /// <summary>The sum of absolute errors divided by the units sold, or null if nothing was sold.</summary>
     public double? Wape { get; init; }
 
-    /// <summary>The same for the plain mean of the eight weeks before.</summary>
+    /// <summary>The WAPE of a simple mean of the previous eight weeks, for comparison.</summary>
     public double? PlainMeanWape { get; init; }
 
-    /// <summary>Above 0: too much was expected.</summary>
+    /// <summary>The relative bias. A value above 0 means that the forecasts were too high.</summary>
     public double? Bias { get; init; }
 
-    /// <summary>Share within the 80 % interval; null for a single week, which has none.</summary>
+    /// <summary>
+    /// The share of actual sales totals within the 80 % interval. It is null for single weeks, which have no interval.
+    /// </summary>
     public double? Within80 { get; init; }
 
-    /// <summary>Share within the 95 % interval.</summary>
+    /// <summary>The share of actual sales totals within the 95 % interval.</summary>
     public double? Within95 { get; init; }
 }

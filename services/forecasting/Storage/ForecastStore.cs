@@ -10,10 +10,10 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>Forecasts and the runs that make them: tables <c>forecasts</c> and <c>forecast_runs</c>.</summary>
+/// <summary>Stores forecasts and their runs in the tables <c>forecasts</c> and <c>forecast_runs</c>.</summary>
 internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
 {
-    // A forecast takes the place of the one that its product had.
+    // A forecast replaces the product's previous one.
     private const string Save = """
         insert into forecasts (product_id, origin, method, point, low80, high80, low95, high95, backtests,
             history_days, next28_days, safety_stock, reorder_point, order_up_to, lead_time_days,
@@ -46,11 +46,13 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
 
     static ForecastStore() => SqlMapper.AddTypeHandler(new BacktestsHandler());
 
-    /// <summary>Saves a batch, moves the run's cursor and announces the demand, all or nothing.</summary>
+    /// <summary>Saves a batch, advances the run's cursor and publishes the demand in one transaction.</summary>
     /// <param name="runId">The run.</param>
-    /// <param name="forecasts">What is served, by product id.</param>
-    /// <param name="kept">What accuracy is judged by: the same without the sales of today, which they forecast.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="forecasts">The forecasts to serve, ordered by product ID.</param>
+    /// <param name="kept">
+    /// The forecasts that accuracy is measured on. They exclude today's sales, because they predict them.
+    /// </param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task SaveAsync(
         long runId,
         IReadOnlyList<ProductForecast> forecasts,
@@ -78,15 +80,18 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
     }
 
     /// <summary>
-    /// Replaces and announces the forecasts that have been stale longest, all or nothing. The kept ones stay.
+    /// Replaces and publishes the forecasts that have been stale longest, in one transaction. Accuracy records are
+    /// unchanged.
     /// </summary>
-    /// <param name="count">Most products.</param>
-    /// <param name="forecast">Forecasts them; one that it leaves out sells no more, and loses its forecast.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="count">The maximum number of products.</param>
+    /// <param name="forecast">
+    /// Forecasts the products. A product that it omits no longer sells, and its forecast is deleted.
+    /// </param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task UpdateStaleAsync(
         int count, Func<string[], Task<ProductForecast[]>> forecast, CancellationToken cancellation)
     {
-        // First: an order that commits later leaves its row for the next time.
+        // Runs first, so that an order that commits later leaves its row for the next update.
         const string Take = """
             with taken as (
                 delete from stale_forecasts
@@ -110,11 +115,13 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>For a run that has all products before it: it will see every change so far.</summary>
+    /// <summary>Clears the stale markers. Call it at the start of a run, which will see every change so far.</summary>
     public Task ForgetStaleAsync(CancellationToken cancellation) =>
         database.ExecuteAsync("delete from stale_forecasts", null, cancellation);
 
-    /// <summary>The newest run and whether forecasts are stale, in one query, as it is asked each second.</summary>
+    /// <summary>
+    /// Returns the newest run and whether any forecast is stale. It uses one query, because it is polled every second.
+    /// </summary>
     /// <returns>Null before the first run.</returns>
     public Task<LastRun?> FindLastRunAsync(CancellationToken cancellation)
     {
@@ -139,16 +146,16 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             Sql, new { productId, now = clock.GetUtcNow() }, cancellation);
     }
 
-    /// <summary>What forecasts can be sorted by, with the greatest first where it is a number.</summary>
+    /// <summary>The supported sort keys. Numbers are sorted in descending order.</summary>
     public static IReadOnlyList<string> Orders { get; } = ["units", "revenue", "name", "productId"];
 
     /// <summary>Forecasts of products that are on sale.</summary>
-    /// <param name="category">Only of the products in it and below it; null for all.</param>
-    /// <param name="search">Only of products whose id or name holds this, in any letter case; null for all.</param>
+    /// <param name="category">The category to filter by, including subcategories, or null for all.</param>
+    /// <param name="search">The text that the product ID or name must contain, ignoring case, or null for all.</param>
     /// <param name="sort">One of <see cref="Orders"/>.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<ProductForecast>> ReadAllAsync(
         string? category, string? search, string sort, int skip, int count, CancellationToken cancellation)
     {
@@ -174,13 +181,13 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             sql, new { category, search, skip, count, now = clock.GetUtcNow() }, cancellation);
     }
 
-    /// <summary>Asks for a run; one that waits or is at work already is that run.</summary>
+    /// <summary>Requests a run. If one is already queued or running, it is returned instead.</summary>
     public Task<ForecastRun> RequestRunAsync(CancellationToken cancellation) => QueueAsync(again: false, cancellation);
 
-    /// <summary>Has all products forecast again with what is known now; after a run that is at work already.</summary>
+    /// <summary>Requests a run that uses all current data. If one is already in progress, another follows it.</summary>
     public Task RequestFreshRunAsync(CancellationToken cancellation) => QueueAsync(again: true, cancellation);
 
-    // One statement, so that a run that ends meanwhile takes no request with it.
+    // A single statement, so that a request is not lost if a run ends concurrently.
     private Task<ForecastRun> QueueAsync(bool again, CancellationToken cancellation)
     {
         const string Sql = """
@@ -200,7 +207,9 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             "select * from forecast_runs order by run_id desc limit @count", new { count }, cancellation);
     }
 
-    /// <summary>Ends a run, and with it the forecasts that it did not make again: they sell no more.</summary>
+    /// <summary>
+    /// Finishes a run and deletes the forecasts that it did not renew, because those products no longer sell.
+    /// </summary>
     public async Task FinishRunAsync(long runId, DateOnly origin, CancellationToken cancellation)
     {
         const string Sql = """
@@ -218,7 +227,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             Sql, new { runId, origin, now = clock.GetUtcNow(), shop, categories }, cancellation);
     }
 
-    // How far the errors of products go together, in the whole shop and within categories.
+    // Returns the correlation of the products' errors, across the shop and within categories.
     private static async Task<(double? Shop, double? Categories)> ReadCorrelationsAsync(
         NpgsqlConnection connection, long runId, CancellationToken cancellation)
     {
@@ -239,7 +248,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         return (shop.Fit(), categories.Fit());
     }
 
-    // Before they are saved: prices are compared with the stored ones.
+    // Call it before the forecasts are saved, because prices are compared with the stored ones.
     private async Task AnnounceAsync(
         NpgsqlConnection connection, IReadOnlyList<ProductForecast> forecasts, CancellationToken cancellation)
     {
@@ -250,7 +259,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             cancellation);
     }
 
-    // Those whose expected price is new, or whose elasticity is another one by more than chance.
+    // Returns the forecasts whose expected price has changed or whose elasticity has changed significantly.
     private static async Task<IEnumerable<ProductForecast>> FindRepricedAsync(
         NpgsqlConnection connection, IReadOnlyList<ProductForecast> forecasts, CancellationToken cancellation)
     {
@@ -306,12 +315,12 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
     }
 }
 
-/// <summary>The newest run, as the job needs to know it.</summary>
+/// <summary>The state of the newest run, as the forecast job needs it.</summary>
 internal sealed record LastRun
 {
     public required long RunId { get; init; }
 
-    /// <summary>Its last whole day; null until it has ended.</summary>
+    /// <summary>The run's last complete day, or null until it has finished.</summary>
     public DateOnly? Origin { get; init; }
 
     public DateTimeOffset? FinishedAt { get; init; }
@@ -320,19 +329,19 @@ internal sealed record LastRun
     public required bool HasStale { get; init; }
 }
 
-/// <summary>One pass over all products.</summary>
+/// <summary>One forecasting pass over all products.</summary>
 internal sealed record ForecastRun
 {
     /// <summary>The sequence number of the run.</summary>
     public required long RunId { get; init; }
 
-    /// <summary>queued, running or succeeded.</summary>
+    /// <summary>The state: queued, running or succeeded.</summary>
     public required string State { get; init; }
 
-    /// <summary>Last product that is done.</summary>
+    /// <summary>The ID of the last product processed.</summary>
     public required string ProductCursor { get; init; }
 
-    /// <summary>Products done.</summary>
+    /// <summary>The number of products processed.</summary>
     public required int Products { get; init; }
 
     public required DateTimeOffset RequestedAt { get; init; }

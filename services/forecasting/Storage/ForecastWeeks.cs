@@ -4,10 +4,14 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>What was forecast of each whole week ahead, and what came: table <c>forecast_weeks</c>.</summary>
+/// <summary>
+/// Stores the forecast for each full week ahead, and the actual sales, in the table <c>forecast_weeks</c>.
+/// </summary>
 internal sealed class ForecastWeeks(NpgsqlDataSource database, Shop shop)
 {
-    /// <summary>Keeps forecasts that the connection's open transaction has saved; of one day the newest.</summary>
+    /// <summary>
+    /// Records the forecasts that the connection's open transaction has saved. The newest forecast of a day wins.
+    /// </summary>
     public static Task AddAsync(
         NpgsqlConnection connection, IReadOnlyList<ProductForecast> forecasts, CancellationToken cancellation)
     {
@@ -36,9 +40,9 @@ internal sealed class ForecastWeeks(NpgsqlDataSource database, Shop shop)
             cancellation);
     }
 
-    /// <summary>Adds what came to the weeks that are over, and forgets the oldest forecasts.</summary>
+    /// <summary>Adds the actual sales to weeks that have ended, and deletes the oldest records.</summary>
     /// <param name="lastDay">Last day whose sales are known.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task CompareAsync(DateOnly lastDay, CancellationToken cancellation)
     {
         const string Over = "((@lastDay::date - origin) / 7)";
@@ -68,11 +72,11 @@ internal sealed class ForecastWeeks(NpgsqlDataSource database, Shop shop)
             Sql, new { lastDay, ForecastRecords.KeptDays, zone = shop.TimeZone.Id }, cancellation);
     }
 
-    /// <summary>How forecasts turned out by week ahead, the nearest first.</summary>
-    /// <param name="from">First day that a forecast may have been made on.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <summary>Returns the forecast accuracy by week ahead, nearest first.</summary>
+    /// <param name="from">The earliest forecast day to include.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<Accuracy>> ReadAsync(
         DateOnly from, int skip, int count, CancellationToken cancellation)
     {

@@ -5,10 +5,10 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>What others sell products for: table <c>market_prices</c>.</summary>
+/// <summary>Stores competitors' prices in the table <c>market_prices</c>.</summary>
 internal sealed class MarketPriceStore(NpgsqlDataSource database, Shop shop)
 {
-    /// <summary>Keeps observations, in any order and as often as they come: of one day the last counts.</summary>
+    /// <summary>Stores observations regardless of order and duplicates. The last observation of a day wins.</summary>
     public async Task AddAsync(IReadOnlyCollection<MarketPriceObserved> observed, CancellationToken cancellation)
     {
         const string Sql = """
@@ -38,7 +38,7 @@ internal sealed class MarketPriceStore(NpgsqlDataSource database, Shop shop)
             cancellation);
     }
 
-    /// <summary>What others sold a product for in a currency since a day, by that day.</summary>
+    /// <summary>Returns competitors' prices for a product in one currency since a day, ordered by day.</summary>
     public async Task<IReadOnlyList<MarketPrice>> ReadAsync(
         string productId, string currency, DateOnly from, CancellationToken cancellation)
     {
@@ -52,7 +52,7 @@ internal sealed class MarketPriceStore(NpgsqlDataSource database, Shop shop)
     }
 }
 
-/// <summary>What somebody else sold a product for, minor units.</summary>
+/// <summary>A competitor's price for a product on one day, in minor units.</summary>
 internal sealed record MarketPrice
 {
     /// <summary>The seller's name.</summary>

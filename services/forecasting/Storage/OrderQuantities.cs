@@ -3,13 +3,15 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>When an order is due and of how many units: one rule for proposals and for what-if.</summary>
+/// <summary>
+/// Determines when an order is due and its quantity. Reorder proposals and what-if requests share this rule.
+/// </summary>
 /// <remarks>Its SQL reads <c>forecasts</c>, <see cref="SupplyStore.Terms"/>, <c>have</c> and <c>pack</c>.</remarks>
 internal sealed class OrderQuantities(NpgsqlDataSource database)
 {
     /// <summary>
-    /// Query in SQL: the units that are <c>needed</c>. What is bought for the last time can only sell after it has
-    /// come: what is missing until then is lost.
+    /// A SQL query for the <c>needed</c> units. A last order can only sell after it arrives, so any shortfall before
+    /// then is lost.
     /// </summary>
     public const string Needed = """
         select least(
@@ -22,10 +24,10 @@ internal sealed class OrderQuantities(NpgsqlDataSource database)
             2147483647) as needed
         """;
 
-    /// <summary>Expression in SQL: what is needed, raised to the minimum and to whole packs.</summary>
+    /// <summary>A SQL expression for the needed units, rounded up to the minimum quantity and to full packs.</summary>
     public const string Quantity = "least(pack * ceil(greatest(needed, minimum_quantity) / pack), 2147483647)::int";
 
-    /// <summary>Condition in SQL: an order is due.</summary>
+    /// <summary>A SQL condition that is true if an order is due.</summary>
     public const string IsDue = $"""
         (have <= reorder_point and needed > 0 and (last_day is null or {CanBeBoughtOnce})
             and {ReorderStore.ComesInTime})
@@ -38,10 +40,12 @@ internal sealed class OrderQuantities(NpgsqlDataSource database)
               and placed_at >= last_day_since))
         """;
 
-    /// <summary>Units that would be proposed by a forecast that is not stored; 0 if no order would be due.</summary>
+    /// <summary>
+    /// Returns the quantity that would be proposed for an unsaved forecast, or 0 if no order would be due.
+    /// </summary>
     /// <param name="plan">Demand and stock levels.</param>
     /// <param name="have">Units on hand and on order.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public Task<int> ReadAsync(ProductForecast plan, long have, CancellationToken cancellation)
     {
         const string Sql = $"""

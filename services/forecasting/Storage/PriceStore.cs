@@ -6,24 +6,23 @@ using Npgsql;
 namespace Ecom.Forecasting.Storage;
 
 /// <summary>
-/// What products cost, before, now and as planned: tables <c>price_changes</c>, <c>products</c>, <c>planned_prices</c>.
+/// Stores past, current and planned prices in the tables <c>price_changes</c>, <c>products</c> and
+/// <c>planned_prices</c>.
 /// </summary>
 internal sealed class PriceStore(
     NpgsqlDataSource database, Shop shop, PromotionStore promotions, TimeProvider clock)
 {
-    // Fewer lines a day tell of a customer, not of a sale.
+    // Fewer discounted lines a day indicate a single customer's discount, not a sale.
     private const int FewestLines = 3;
 
-    /// <summary>
-    /// Sales that lowered the prices of the whole shop or of parts of it, as entered and as seen in orders.
-    /// </summary>
-    /// <param name="from">First day of the past that counts.</param>
-    /// <param name="to">Last day of the past; promotions after it are planned.</param>
-    /// <param name="cancellation">Stops the queries.</param>
+    /// <summary>Reads the shop's discounts, both entered as promotions and detected in orders.</summary>
+    /// <param name="from">The first past day to include.</param>
+    /// <param name="to">The last past day. Later promotions are planned ones.</param>
+    /// <param name="cancellation">Cancels the queries.</param>
     public async Task<SalesCalendar> ReadCalendarAsync(DateOnly from, DateOnly to, CancellationToken cancellation)
     {
-        // More than half of what a category sold on a day was cheaper than usual, gifts left out. Where a line does not
-        // state its list price, that of the catalogue counts: the one of its moment, or the first that is known.
+        // Finds the days on which more than half of a category's order lines were discounted, excluding gifts. A line
+        // without a list price uses the catalogue's price at that time, or the first known one.
         const string Sql = """
             with listed as (
                 select product_id, price, lead(changed_at) over changes as until,
@@ -53,7 +52,7 @@ internal sealed class PriceStore(
             seen.ToDictionary(sale => (sale.Category, sale.Day), sale => sale.Ratio));
     }
 
-    /// <summary>Differs once a list price or a category was entered or corrected.</summary>
+    /// <summary>Returns a hash that changes when a list price or category is added or corrected.</summary>
     public Task<long> ReadFingerprintAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -64,7 +63,7 @@ internal sealed class PriceStore(
         return database.ExecuteScalarAsync<long>(Sql, null, cancellation);
     }
 
-    /// <summary>What is known of products' prices, by id.</summary>
+    /// <summary>Returns the prices of the given products, by product ID.</summary>
     public async Task<IReadOnlyDictionary<string, ProductPrices>> ReadAsync(
         string[] productIds, CancellationToken cancellation)
     {
@@ -96,7 +95,7 @@ internal sealed class PriceStore(
         });
     }
 
-    /// <summary>Saves planned prices, each in place of the one of the same product and day.</summary>
+    /// <summary>Saves planned prices, replacing any for the same product and day.</summary>
     public async Task PlanAsync(IEnumerable<PlannedPrice> prices, CancellationToken cancellation)
     {
         const string Sql = """
@@ -109,7 +108,7 @@ internal sealed class PriceStore(
         await database.ExecuteAsync(Sql, prices, cancellation);
     }
 
-    /// <returns>False if no price of this product is planned from this day on.</returns>
+    /// <returns>False if no price is planned for this product and day.</returns>
     public async Task<bool> ForgetAsync(string productId, DateOnly firstDay, CancellationToken cancellation)
     {
         return await database.ExecuteAsync(
@@ -136,7 +135,7 @@ internal sealed class PriceStore(
     }
 }
 
-/// <summary>List price and cost from a day on.</summary>
+/// <summary>The list price and cost from a given day.</summary>
 internal sealed record PriceChange
 {
     public required string ProductId { get; init; }
@@ -148,7 +147,7 @@ internal sealed record PriceChange
     public long? Cost { get; init; }
 }
 
-/// <summary>What was sold on a day, and for how much in all.</summary>
+/// <summary>The units sold on a day and their total revenue.</summary>
 internal sealed record PaidPrice
 {
     public required DateOnly Day { get; init; }
@@ -157,9 +156,9 @@ internal sealed record PaidPrice
 
     public required long Revenue { get; init; }
 
-    /// <summary>Units without those that were free.</summary>
+    /// <summary>The units sold, excluding free ones.</summary>
     public required long PaidUnits { get; init; }
 
-    /// <summary>What a unit cost that was not free; 0 if all were.</summary>
+    /// <summary>The mean price of the units that were not free, or 0 if all were free.</summary>
     public double Price => PaidUnits == 0 ? 0 : (double)Revenue / PaidUnits;
 }

@@ -7,16 +7,16 @@ internal sealed record ProductForecast
 {
     public required string ProductId { get; init; }
 
-    /// <summary>Last day of sales that the forecast knows; the first point is the day after it.</summary>
+    /// <summary>The last day of sales that the forecast uses. The first point is the following day.</summary>
     public required DateOnly Origin { get; init; }
 
-    /// <summary>Units of the day after it that the forecast counts with; null if they have not changed it.</summary>
+    /// <summary>The units sold on the day after the origin, or null if they did not change the forecast.</summary>
     public int? UnitsToday { get; init; }
 
-    /// <summary>The method that was fixed, or else won the back-test.</summary>
+    /// <summary>The method used: the fixed one, or else the winner of the back-test.</summary>
     public required string Method { get; init; }
 
-    /// <summary>The method that a planner has fixed; null if back-tests choose.</summary>
+    /// <summary>The method that a planner has pinned; null if back-tests select it.</summary>
     public string? FixedMethod { get; init; }
 
     /// <summary>Expected units of each day.</summary>
@@ -32,13 +32,13 @@ internal sealed record ProductForecast
 
     public required IReadOnlyList<MethodBacktest> Backtests { get; init; }
 
-    /// <summary>Days of sales that the forecast rests on.</summary>
+    /// <summary>The number of days of sales that the forecast is based on.</summary>
     public required int HistoryDays { get; init; }
 
     /// <summary>Expected units of the next 28 days, or of the horizon if that is shorter.</summary>
     public required double Next28Days { get; init; }
 
-    // Of the next 28 days together. Null in a forecast from before these columns.
+    // The intervals of the 28-day total. They are null in forecasts stored before these columns existed.
     public double? TotalLow80 { get; init; }
 
     public double? TotalHigh80 { get; init; }
@@ -48,35 +48,46 @@ internal sealed record ProductForecast
     public double? TotalHigh95 { get; init; }
 
     /// <summary>
-    /// By how much four weeks of the past came out above what was forecast of them, one value per origin of the
-    /// back-test, the latest first; null in a forecast from before this column.
+    /// The actual minus the forecast four-week total for each back-test origin, latest first. It is null in forecasts
+    /// stored before this column existed.
     /// </summary>
     public double[]? TotalErrors { get; init; }
 
-    /// <summary>What the plain mean of eight weeks says of the next 28 days; kept with the records.</summary>
+    /// <summary>
+    /// The baseline for the next 28 days, which is a simple mean of eight weeks. It is stored with the accuracy
+    /// records.
+    /// </summary>
     public double PlainTotal { get; init; }
 
-    /// <summary>What it says of any one week.</summary>
+    /// <summary>The baseline for a single week.</summary>
     public double PlainWeek { get; init; }
 
-    /// <summary>Planned price of each day over the list price; null in a forecast from before this column.</summary>
+    /// <summary>
+    /// The planned price on each day, relative to the list price. It is null in forecasts stored before this column
+    /// existed.
+    /// </summary>
     public double[]? PriceRatios { get; init; }
 
-    /// <summary>Planned list price of each day over that of today; null in one from before this column.</summary>
+    /// <summary>
+    /// The planned list price on each day, relative to today's. It is null in forecasts stored before this column
+    /// existed.
+    /// </summary>
     public double[]? ListRatios { get; init; }
 
-    /// <summary>Share that promotions take off the price of each day.</summary>
+    /// <summary>The discount on each day, as a share of the price.</summary>
     public double[] Discounts => [.. Point.Select((_, day) =>
         Math.Round(1 - ((PriceRatios?[day] ?? 1) / (ListRatios?[day] ?? 1)), 6))];
 
-    /// <summary>How demand follows price; null where prices moved too seldom to tell.</summary>
+    /// <summary>The price elasticity of demand, or null if prices changed too rarely for an estimate.</summary>
     public double? Elasticity { get; init; }
 
     public double? ElasticityDeviation { get; init; }
 
     public double? ElasticityOwnShare { get; init; }
 
-    /// <summary>What a promotion sells beyond what its price does; null in one from before this column.</summary>
+    /// <summary>
+    /// The uplift of a promotion beyond its price effect. It is null in forecasts stored before this column existed.
+    /// </summary>
     public double? Advertising { get; init; }
 
     /// <summary>Expected price of a unit, minor units of the base currency; null if it is unknown.</summary>
@@ -88,25 +99,28 @@ internal sealed record ProductForecast
 
     public required double OrderUpTo { get; init; }
 
-    /// <summary>Last day on which the catalogue sells it, if stock has to last until then; else null.</summary>
+    /// <summary>The catalogue's last day of sale if the stock must last until then, otherwise null.</summary>
     public DateOnly? SoldUntil { get; init; }
 
     public required int LeadTimeDays { get; init; }
 
     public required double ServiceLevel { get; init; }
 
-    /// <summary>Units of unusually large orders that it leaves out.</summary>
+    /// <summary>The units in unusually large orders that the forecast excludes.</summary>
     public required int UnitsSetAside { get; init; }
 
-    /// <summary>The largest of these orders, as JSON; null without any, and in one from before this column.</summary>
+    /// <summary>
+    /// The largest excluded orders as JSON. It is null if there are none, and in forecasts stored before this column
+    /// existed.
+    /// </summary>
     public string? OrdersSetAside { get; init; }
 
     public required DateTimeOffset ForecastedAt { get; init; }
 
-    /// <summary>From the catalogue, where the forecast is read.</summary>
+    /// <summary>The product name, joined from the catalogue when the forecast is read.</summary>
     public string? Name { get; init; }
 
-    /// <summary>From the catalogue, where the forecast is read.</summary>
+    /// <summary>The product name, joined from the catalogue when the forecast is read.</summary>
     public string? Category { get; init; }
 
     /// <summary>The run that made it.</summary>
@@ -131,6 +145,6 @@ internal sealed record ProductSales
     /// <summary>The largest of these orders, as JSON; null without any.</summary>
     public string? OrdersSetAside { get; init; }
 
-    /// <summary>Last day on which the catalogue sells it; null if no end is known.</summary>
+    /// <summary>The last day of sale in the catalogue, or null if there is none.</summary>
     public DateOnly? LastDay { get; init; }
 }

@@ -4,17 +4,17 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>Lower prices for some days, past or planned: table <c>promotions</c>.</summary>
+/// <summary>Stores past and planned promotions in the table <c>promotions</c>.</summary>
 internal sealed class PromotionStore(NpgsqlDataSource database)
 {
-    // Whether a promotion covers a row of products; a category covers those below it.
+    // Whether a promotion applies to a row of products. A category includes its subcategories.
     private const string Covers = """
         (promotions.products is null or product_id = any(promotions.products))
         and (promotions.category is null
              or starts_with(upper(products.category) || ' / ', upper(promotions.category) || ' / '))
         """;
 
-    // Locks the table first, so that two promotions cannot take the same days at once.
+    // Locks the table first, so that two concurrent promotions cannot claim the same days.
     private const string Save = """
         lock table promotions in share row exclusive mode;
         insert into promotions (promotion_id, name, category, products, first_day, last_day, discount, updated_at,
@@ -26,12 +26,12 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
             updated_at = excluded.updated_at, updated_by = excluded.updated_by
         """;
 
-    /// <summary>Promotions that are not over on a day, by their first day.</summary>
-    /// <param name="from">That day; null for all.</param>
-    /// <param name="productId">Only those that cover this product; null for all.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <summary>Returns the promotions that end on or after a day, ordered by first day.</summary>
+    /// <param name="from">The day, or null for all promotions.</param>
+    /// <param name="productId">The product to filter by, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<Promotion>> ReadAsync(
         DateOnly? from, string? productId, int skip, int count, CancellationToken cancellation)
     {
@@ -47,8 +47,8 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
         return await database.QueryAsync<Promotion>(Sql, new { from, productId, skip, count }, cancellation);
     }
 
-    /// <summary>Saves a promotion, in place of the one that had its id.</summary>
-    /// <returns>Why it cannot be; null if it is saved.</returns>
+    /// <summary>Adds or replaces a promotion.</summary>
+    /// <returns>The reason why it was rejected, or null if it was saved.</returns>
     public async Task<string?> SaveAsync(Promotion promotion, CancellationToken cancellation)
     {
         const string Covered = $"""
@@ -91,7 +91,7 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
         return null;
     }
 
-    /// <returns>False if there is none of this id.</returns>
+    /// <returns>False if the promotion does not exist.</returns>
     public async Task<bool> DeleteAsync(string promotionId, CancellationToken cancellation)
     {
         return await database.ExecuteAsync(
@@ -99,29 +99,31 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>Lower prices for some days.</summary>
+/// <summary>A discount for a range of days.</summary>
 internal sealed record Promotion
 {
     public required string PromotionId { get; init; }
 
     public required string Name { get; init; }
 
-    /// <summary>Covers the products in it and below it; null: of any category.</summary>
+    /// <summary>
+    /// The category that the promotion applies to, including subcategories, or null for all categories.
+    /// </summary>
     public string? Category { get; init; }
 
-    /// <summary>Covers these; null: every one.</summary>
+    /// <summary>The products that the promotion applies to, or null for all products.</summary>
     public string[]? Products { get; init; }
 
     public required DateOnly FirstDay { get; init; }
 
     public required DateOnly LastDay { get; init; }
 
-    /// <summary>Share of the list price that is taken off, in (0, 1).</summary>
+    /// <summary>The discount as a share of the list price, between 0 and 1 (exclusive).</summary>
     public required double Discount { get; init; }
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>Client of the key that sent it.</summary>
+    /// <summary>The client name of the API key that saved the promotion.</summary>
     public required string UpdatedBy { get; init; }
 
     public bool Covers(string productId, string? category) =>

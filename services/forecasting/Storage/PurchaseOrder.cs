@@ -2,60 +2,60 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>What was ordered of one product, and what has come of it.</summary>
+/// <summary>A purchase order for one product, with its delivery status.</summary>
 internal sealed record PurchaseOrder
 {
-    /// <summary>That of the proposal, if it was placed on one.</summary>
+    /// <summary>The order ID. For an order placed from a proposal, it is the proposal ID.</summary>
     public required Guid OrderId { get; init; }
 
     public required string ProductId { get; init; }
 
-    /// <summary>Null if the catalogue does not know the product.</summary>
+    /// <summary>The product name, or null if the product is not in the catalogue.</summary>
     public string? Name { get; init; }
 
-    /// <summary>The supplier when it was placed, if known.</summary>
+    /// <summary>The supplier at the time of the order, if known.</summary>
     public string? Supplier { get; init; }
 
-    /// <summary>placed, partly_received, received or cancelled.</summary>
+    /// <summary>The state: placed, partly_received, received or cancelled.</summary>
     public required string State { get; init; }
 
-    /// <summary>Some of it should have come and has not.</summary>
+    /// <summary>Whether any units are overdue.</summary>
     public required bool Late { get; init; }
 
     /// <summary>The number of units ordered.</summary>
     public required int Quantity { get; init; }
 
-    /// <summary>Units of them that have come.</summary>
+    /// <summary>The number of units received so far.</summary>
     public required int ReceivedQuantity { get; init; }
 
-    /// <summary>What one unit costs the shop, minor units of the base currency; null if unknown.</summary>
+    /// <summary>The cost of one unit in minor units of the base currency, or null if it is unknown.</summary>
     public long? UnitCost { get; init; }
 
     public required DateTimeOffset PlacedAt { get; init; }
 
-    /// <summary>Client of the key that placed it.</summary>
+    /// <summary>The client name of the API key that placed the order.</summary>
     public required string PlacedBy { get; init; }
 
     public required DateTimeOffset ExpectedAt { get; init; }
 
-    /// <summary>When the newest units came.</summary>
+    /// <summary>When the most recent delivery was received.</summary>
     public DateTimeOffset? ReceivedAt { get; init; }
 
     public DateTimeOffset? CancelledAt { get; init; }
 
-    /// <summary>Client of the key that cancelled it.</summary>
+    /// <summary>The client name of the API key that cancelled the order.</summary>
     public string? CancelledBy { get; init; }
 }
 
-/// <summary>What was ordered on a proposal.</summary>
+/// <summary>The quantity and delivery time of an order placed from a proposal.</summary>
 /// <example>{"quantity": 144}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PlacedOrder
 {
-    /// <summary>Units; default what was proposed.</summary>
+    /// <summary>The number of units. The default is the proposed quantity.</summary>
     public int? Quantity { get; init; }
 
-    /// <summary>When they are expected; default at the end of the lead time.</summary>
+    /// <summary>The expected delivery time. The default is the end of the lead time.</summary>
     public DateTimeOffset? ExpectedAt { get; init; }
 }
 
@@ -66,15 +66,17 @@ internal sealed record HandPlacedOrder
 {
     public required string ProductId { get; init; }
 
-    /// <summary>Units.</summary>
+    /// <summary>The number of units ordered.</summary>
     public required int Quantity { get; init; }
 
-    /// <summary>When they are expected; default at the end of the lead time.</summary>
+    /// <summary>The expected delivery time. The default is the end of the lead time.</summary>
     public DateTimeOffset? ExpectedAt { get; init; }
 
-    /// <summary>From whom; default who sells the product to the shop.</summary>
+    /// <summary>The supplier ID. The default is the product's supplier.</summary>
     public string? Supplier { get; init; }
 
-    /// <summary>What one unit costs, minor units of the base currency; default as the product's supply says.</summary>
+    /// <summary>
+    /// The cost of one unit, in minor units of the base currency. The default comes from the product's supply terms.
+    /// </summary>
     public long? UnitCost { get; init; }
 }

@@ -3,16 +3,16 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>What was ordered: table <c>purchase_orders</c>.</summary>
+/// <summary>Stores purchase orders in the table <c>purchase_orders</c>.</summary>
 internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider clock)
 {
-    // An order may come at any hour of its day.
+    // An order can arrive at any hour of its expected day.
     private const string IsDue = "(expected_at >= date_trunc('day', @now::timestamptz, 'UTC'))";
 
     /// <summary>
-    /// Table expression in SQL: <c>units</c> of each product that are under way at <c>@now</c>. An order counts until
-    /// it has come or its day is over, since not every shop tells of what it received. In one that does, what should
-    /// have come in the last two months and has not is <c>late</c>.
+    /// A SQL table expression with the <c>units</c> of each product on order at <c>@now</c>. An order counts until it
+    /// is received or its expected day has passed, because not every shop reports deliveries. For shops that do, units
+    /// overdue from the last two months are <c>late</c>.
     /// </summary>
     public const string Ordered = $"""
         ordered as (
@@ -26,9 +26,7 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
         )
         """;
 
-    /// <summary>
-    /// Expression in SQL on a row of <c>purchase_orders</c>: one of <see cref="States"/>.
-    /// </summary>
+    /// <summary>A SQL expression that maps a row of <c>purchase_orders</c> to one of <see cref="States"/>.</summary>
     public const string State = """
         case when cancelled_at is not null then 'cancelled'
              when received_quantity >= purchase_orders.quantity then 'received'
@@ -47,17 +45,17 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
 
     public static IReadOnlyList<string> States { get; } = ["placed", "partly_received", "received", "cancelled"];
 
-    /// <summary>Orders, the newest first.</summary>
+    /// <summary>Returns orders, newest first.</summary>
     /// <param name="state">One of <see cref="States"/>; null for all.</param>
-    /// <param name="supplier">Of this supplier; null for all.</param>
-    /// <param name="late">Only those that are late, or are not; null for all.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="supplier">The supplier to filter by, or null for all.</param>
+    /// <param name="late">Whether to return only late orders or only the others, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<PurchaseOrder>> ReadAsync(
         string? state, string? supplier, bool? late, int skip, int count, CancellationToken cancellation)
     {
-        // Said of the columns themselves, it finds the few open orders by their index.
+        // Filtering on the columns directly lets PostgreSQL find the few open orders by index.
         var open = state is "placed" or "partly_received"
             ? "and cancelled_at is null and received_quantity < quantity"
             : "";
@@ -74,19 +72,19 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
             sql, new { state, supplier, late, skip, count, now = clock.GetUtcNow() }, cancellation);
     }
 
-    /// <summary>Units of a product that were ordered and are still to come.</summary>
+    /// <summary>Returns the number of units of a product that are on order.</summary>
     public Task<int> ReadUnderWayAsync(string productId, CancellationToken cancellation) =>
         database.ExecuteScalarAsync<int>(
             $"with {Ordered} select coalesce(sum(units), 0)::int from ordered where product_id = @productId",
             new { productId, now = clock.GetUtcNow() },
             cancellation);
 
-    /// <summary>Notes an order that was placed without a proposal.</summary>
-    /// <param name="order">What was ordered; what it leaves out is as the product's supply says.</param>
-    /// <param name="by">Who.</param>
-    /// <param name="leadTimeDays">Where neither product nor supplier has one.</param>
-    /// <param name="cancellation">Stops the change.</param>
-    /// <returns>The order; null if neither catalogue nor sales know the product.</returns>
+    /// <summary>Records an order that was placed without a proposal.</summary>
+    /// <param name="order">The order. Omitted values come from the product's supply terms.</param>
+    /// <param name="by">The client name of the API key.</param>
+    /// <param name="leadTimeDays">The lead time to use if neither the product nor its supplier has one.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <returns>The order, or null if the product is in neither the catalogue nor any sale.</returns>
     public async Task<PurchaseOrder?> PlaceAsync(
         HandPlacedOrder order, string by, int leadTimeDays, CancellationToken cancellation)
     {
@@ -121,8 +119,10 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
             cancellation);
     }
 
-    /// <summary>Changes quantity or day of an order, unless it was cancelled or more has come already.</summary>
-    /// <returns>The order as it stands now; null if there is none of this id.</returns>
+    /// <summary>
+    /// Changes an order's quantity or expected day, unless it was cancelled or more units have already arrived.
+    /// </summary>
+    /// <returns>The current order, or null if it does not exist.</returns>
     public Task<PurchaseOrder?> ChangeAsync(Guid orderId, PlacedOrder change, CancellationToken cancellation) =>
         ChangeAsync(
             orderId,
@@ -135,8 +135,8 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
             new { orderId, change.Quantity, ExpectedAt = change.ExpectedAt?.ToUniversalTime() },
             cancellation);
 
-    /// <summary>Notes how much of an order has come so far, unless it was cancelled or is for less.</summary>
-    /// <returns>The order as it stands now; null if there is none of this id.</returns>
+    /// <summary>Records the total units received, unless the order was cancelled or is for fewer units.</summary>
+    /// <returns>The current order, or null if it does not exist.</returns>
     public Task<PurchaseOrder?> ReceiveAsync(Guid orderId, int quantity, CancellationToken cancellation) =>
         ChangeAsync(
             orderId,
@@ -148,8 +148,8 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, TimeProvider
             new { orderId, quantity, now = clock.GetUtcNow() },
             cancellation);
 
-    /// <summary>Cancels what has not come of an order; cancelling it again changes nothing.</summary>
-    /// <returns>The order as it stands now; null if there is none of this id.</returns>
+    /// <summary>Cancels the undelivered part of an order. Cancelling it again changes nothing.</summary>
+    /// <returns>The current order, or null if it does not exist.</returns>
     public Task<PurchaseOrder?> CancelAsync(Guid orderId, string by, CancellationToken cancellation) =>
         ChangeAsync(
             orderId,

@@ -2,42 +2,46 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>A proposal to order stock, with what it rests on.</summary>
+/// <summary>A proposal to order stock, with the data that it is based on.</summary>
 internal sealed record ReorderProposal
 {
     public required Guid ProposalId { get; init; }
 
     public required string ProductId { get; init; }
 
-    /// <summary>Null if the catalogue does not know the product.</summary>
+    /// <summary>The product name, or null if the product is not in the catalogue.</summary>
     public string? Name { get; init; }
 
-    /// <summary>Who sells it to the shop, if known.</summary>
+    /// <summary>The supplier ID, if known.</summary>
     public string? Supplier { get; init; }
 
     /// <summary>The number of units to order.</summary>
     public required int Quantity { get; init; }
 
-    /// <summary>What a unit costs, or did when ordered, in minor units of the base currency; null if unknown.</summary>
+    /// <summary>
+    /// The current unit cost, or the cost when ordered, in minor units of the base currency. It is null if unknown.
+    /// </summary>
     public long? UnitCost { get; init; }
 
-    /// <summary>What the units that are proposed, or were ordered, cost together; null if unknown.</summary>
+    /// <summary>
+    /// The total cost of the proposed or ordered units, in minor units of the base currency. It is null if unknown.
+    /// </summary>
     public long? Value =>
         UnitCost is { } cost ? long.CreateSaturating((Int128)cost * (OrderedQuantity ?? Quantity)) : null;
 
-    /// <summary>Units that were missing, before the supplier's minimum and packs.</summary>
+    /// <summary>The units needed before applying the supplier's minimum and pack size.</summary>
     public int? Needed { get; init; }
 
-    /// <summary>Why that many, or why none any more.</summary>
+    /// <summary>An explanation of the quantity, or of why the proposal was withdrawn.</summary>
     public string Reason => ReorderReason.Of(this);
 
-    /// <summary>Units on hand when it was last revised.</summary>
+    /// <summary>The units in stock when the proposal was last revised.</summary>
     public required int Stock { get; init; }
 
-    /// <summary>Units of earlier proposals that were on their way then.</summary>
+    /// <summary>The units on order at that time.</summary>
     public int UnderWay { get; init; }
 
-    /// <summary>Units of earlier orders that should have come by then and do not count any more.</summary>
+    /// <summary>The units of earlier orders that were overdue at that time and are no longer counted.</summary>
     [JsonPropertyName("lateUnits")]
     public int Late { get; init; }
 
@@ -59,35 +63,38 @@ internal sealed record ReorderProposal
     /// <summary>The last day that stock and this order are expected to last.</summary>
     public DateOnly? LastsUntil { get; init; }
 
-    /// <summary>The last day of sale of what is bought once; null of all else.</summary>
+    /// <summary>The last day of sale for a product that is ordered only once, otherwise null.</summary>
     public DateOnly? LastDay { get; init; }
 
-    /// <summary>Units of unusually large orders that the forecast leaves out; null without any.</summary>
+    /// <summary>The units in unusually large orders that the forecast excludes, or null if there are none.</summary>
     public int? UnitsSetAside { get; init; }
 
-    /// <summary>open, accepted, dismissed or no_longer_due.</summary>
+    /// <summary>The state: open, accepted, dismissed or no_longer_due.</summary>
     public required string State { get; init; }
 
     public required DateTimeOffset ProposedAt { get; init; }
 
     public DateTimeOffset? DecidedAt { get; init; }
 
-    /// <summary>Client of the key that decided.</summary>
+    /// <summary>The client name of the API key that accepted or dismissed the proposal.</summary>
     public string? DecidedBy { get; init; }
 
-    /// <summary>Units that were ordered; null unless it was accepted.</summary>
+    /// <summary>The units ordered, or null unless the proposal was accepted.</summary>
     public int? OrderedQuantity { get; init; }
 
-    /// <summary>When they are expected; null unless it was accepted.</summary>
+    /// <summary>The expected delivery time, or null unless the proposal was accepted.</summary>
     public DateTimeOffset? ExpectedAt { get; init; }
 
-    /// <summary>Units of them that have come.</summary>
+    /// <summary>The number of ordered units received so far.</summary>
     public int ReceivedQuantity { get; init; }
 
-    /// <summary>placed, partly_received, received or cancelled; null unless it was accepted.</summary>
+    /// <summary>
+    /// The state of the order: placed, partly_received, received or cancelled. It is null unless the proposal was
+    /// accepted.
+    /// </summary>
     public string? OrderState { get; init; }
 
-    /// <summary>Days until an order placed at the next look at the stock would be there.</summary>
+    /// <summary>The number of days until an order placed at the next stock review would arrive.</summary>
     [JsonIgnore]
     public int? DaysToLast { get; init; }
 
@@ -98,11 +105,11 @@ internal sealed record ReorderProposal
     [JsonIgnore]
     public int? WithdrawnUnderWay { get; init; }
 
-    /// <summary>Units at which an order was due then; null if nothing was expected to sell.</summary>
+    /// <summary>The stock level at which an order was due at that time, or null if no sales were expected.</summary>
     [JsonIgnore]
     public int? WithdrawnDueAt { get; init; }
 
-    /// <summary>Null if it was withdrawn before that was kept.</summary>
+    /// <summary>Whether the product was on sale at that time, or null if the withdrawal predates this column.</summary>
     [JsonIgnore]
     public bool? WithdrawnOnSale { get; init; }
 }

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>Says in words what a proposal rests on.</summary>
+/// <summary>Builds the explanation of a reorder proposal.</summary>
 internal static class ReorderReason
 {
-    // Further ahead, a day and month alone would be taken for the next one of that name.
+    // Beyond this, a date without a year would be mistaken for its next occurrence.
     private const int DaysWithoutYear = 300;
 
     public static string Of(ReorderProposal proposal) =>
@@ -39,14 +39,14 @@ internal static class ReorderReason
         : $" {Count(proposal.Quantity)} more {(proposal.Quantity == 1 ? "lasts" : "last")} until "
             + $"{Day(last, proposal)}{Fewest(proposal)}.";
 
-    // What is bought once is not ordered for the days before it can come.
+    // A one-time order does not cover the days before it can arrive.
     private static string Missed(ReorderProposal proposal)
     {
         var missed = Whole(proposal.OrderUpTo - proposal.Stock - proposal.UnderWay) - proposal.Needed;
         return missed > 0 ? $" {Count(missed.Value)} of them would sell before an order can come." : "";
     }
 
-    // A supplier's minimum or pack may be far more than is missing.
+    // A supplier's minimum or pack size can far exceed the units needed.
     private static string Fewest(ReorderProposal proposal) =>
         proposal.Needed < proposal.Quantity
             ? $"; {Count(proposal.Needed.Value)} would do, but the supplier sells no fewer"
@@ -77,7 +77,7 @@ internal static class ReorderReason
     private static string Before(int now, int? before) =>
         before is { } then && then != now ? $" ({Count(then)} before)" : "";
 
-    // An order brings something only below the level that it leads to.
+    // An order only adds units while the stock is below the order-up-to level.
     private static int DueAt(ReorderProposal proposal) =>
         (int)Math.Min(Math.Floor(proposal.ReorderPoint), Math.Ceiling(proposal.OrderUpTo) - 1);
 

@@ -9,10 +9,12 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>Proposals to order stock: table <c>reorder_proposals</c>.</summary>
+/// <summary>Stores reorder proposals in the table <c>reorder_proposals</c>.</summary>
 internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOptions<ForecastingOptions> options)
 {
-    /// <summary>Condition in SQL: an order placed now comes before the catalogue withdraws the product.</summary>
+    /// <summary>
+    /// A SQL condition that is true if an order placed now arrives before the catalogue withdraws the product.
+    /// </summary>
     public const string ComesInTime = "(sold_until is null or origin + forecasts.lead_time_days < sold_until)";
 
     private const string Proposals = $"""
@@ -32,7 +34,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
         )
         """;
 
-    // What has to be ordered by the newest forecast, stock, and what is under way.
+    // The orders that are due, based on the newest forecast, the stock and the units on order.
     private const string Due = $"""
         with {PurchaseOrderStore.Ordered}, due as (
             select product_id, stock, coalesce(units, 0)::int as under_way, coalesce(late, 0)::int as late, needed::int,
@@ -50,8 +52,8 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
         )
         """;
 
-    // The last day on which stock, what is under way and the order cover what the forecast says; beyond its end, days
-    // are as they are on average. If the stock ends before the order comes, what would sell meanwhile takes none of it.
+    // The last day on which the stock, the units on order and this order cover the forecast. Days beyond the horizon
+    // use the mean demand. If the stock runs out before the order arrives, the demand in between is lost.
     private const string LastsUntil = """
         (select due.origin + floor(least(
                 coalesce(
@@ -66,17 +68,17 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
         """;
 
     /// <summary>
-    /// Brings the proposals in line with stock and forecasts: withdraws those that are no longer due, revises the open
-    /// ones, and proposes an order for each further product that is due, unless one was dismissed within a day.
-    /// Announces what is new, withdrawn, or changed by a tenth.
+    /// Updates the proposals from stock and forecasts. It withdraws those that are no longer due, revises the open
+    /// ones, and proposes an order for every other due product unless one was dismissed within a day. It publishes
+    /// proposals that are new, withdrawn or changed by at least a tenth.
     /// </summary>
-    /// <returns>How many proposals were announced.</returns>
+    /// <returns>The number of new or changed proposals published.</returns>
     public async Task<int> ReviseAsync(DateTimeOffset now, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
 
-        // First: a change that commits later leaves its row for the next time.
+        // Runs first, so that a change that commits later leaves its row for the next revision.
         await connection.ExecuteAsync("delete from reorder_changes", null, cancellation);
         var withdrawn = await WithdrawAsync(connection, now, cancellation);
         await ReviseOpenAsync(connection, now, cancellation);
@@ -99,10 +101,10 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
 
     /// <summary>Proposals, newest first, with product names.</summary>
     /// <param name="state">open, accepted, dismissed or no_longer_due; null for all.</param>
-    /// <param name="supplier">Of products bought from it; null for all.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="supplier">The supplier to filter by, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<ReorderProposal>> ReadAsync(
         string? state, string? supplier, int skip, int count, CancellationToken cancellation)
     {
@@ -117,13 +119,17 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
         return await database.QueryAsync<ReorderProposal>(Sql, new { state, supplier, skip, count }, cancellation);
     }
 
-    /// <summary>Accepts an open proposal. Accepting it again changes what is sent again: quantity or day.</summary>
-    /// <param name="proposalId">Which one.</param>
-    /// <param name="order">What was ordered; by default what was proposed, for the end of the lead time.</param>
-    /// <param name="by">Who.</param>
-    /// <param name="now">When.</param>
-    /// <param name="cancellation">Stops the change.</param>
-    /// <returns>The proposal as it stands now; null if there is none of this id.</returns>
+    /// <summary>
+    /// Accepts an open proposal. Accepting it again updates the quantity or expected day if provided.
+    /// </summary>
+    /// <param name="proposalId">The proposal ID.</param>
+    /// <param name="order">
+    /// The order. It defaults to the proposed quantity, expected at the end of the lead time.
+    /// </param>
+    /// <param name="by">The client name of the API key.</param>
+    /// <param name="now">The time of the decision.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <returns>The current proposal, or null if it does not exist.</returns>
     public Task<ReorderProposal?> AcceptAsync(
         Guid proposalId, PlacedOrder? order, string by, DateTimeOffset now, CancellationToken cancellation) =>
         ChangeAsync(
@@ -149,7 +155,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
             cancellation);
 
     /// <summary>Dismisses an open proposal; dismissing it again changes nothing.</summary>
-    /// <returns>The proposal as it stands now; null if there is none of this id.</returns>
+    /// <returns>The current proposal, or null if it does not exist.</returns>
     public Task<ReorderProposal?> DismissAsync(
         Guid proposalId, string by, DateTimeOffset now, CancellationToken cancellation) =>
         ChangeAsync(
@@ -160,7 +166,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
             new { proposalId, by, now },
             cancellation);
 
-    /// <returns>Null if there is none of this id.</returns>
+    /// <returns>Null if the proposal does not exist.</returns>
     public Task<ReorderProposal?> FindAsync(Guid proposalId, CancellationToken cancellation) =>
         ChangeAsync("", new { proposalId }, cancellation);
 
@@ -243,7 +249,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
             limit 1000
             """;
 
-        // One that was withdrawn earlier on the same day is open again.
+        // A proposal that was withdrawn earlier on the same day is reopened.
         const string Insert = """
             insert into reorder_proposals (proposal_id, product_id, quantity, stock, under_way, late, safety_stock,
                 reorder_point, order_up_to, lead_time_days, service_level, days_to_last, lasts_until, needed,
@@ -271,7 +277,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
         }
     }
 
-    // Each sale changes a quantity by a piece: whoever orders need not hear of that.
+    // Every sale changes the quantity slightly, so only larger changes are published.
     private static async Task<List<ReorderProposal>> ReadChangedAsync(
         NpgsqlConnection connection, CancellationToken cancellation)
     {
@@ -284,7 +290,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, IOp
         return await connection.QueryAsync<ReorderProposal>(Sql, null, cancellation);
     }
 
-    // The same product, day, policy and orders before give the same id: two replicas cannot propose twice.
+    // The ID is derived from the product, day, policy and earlier orders, so two replicas cannot create duplicates.
     private static Guid IdOf(DueProduct product, DateTimeOffset now)
     {
         var further = product.Accepted > 0 ? $"\n{product.Accepted}" : "";

@@ -7,12 +7,12 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>What was sold: tables <c>order_lines</c> and <c>cancelled_orders</c>.</summary>
+/// <summary>Stores sales in the tables <c>order_lines</c> and <c>cancelled_orders</c>.</summary>
 internal sealed class SalesStore
 {
-    // An order of more units than ten times what four in five orders of the product have at most is set aside: it tells
-    // nothing about the coming weeks. A shop that often sells so many at once has usual orders of that size. Fewer than
-    // five orders do not tell what is usual: then it is what most of them have, or four in five orders of the shop.
+    // An order of more than ten times the product's 80th-percentile order size is excluded as an outlier, because it
+    // does not predict the coming weeks. If such orders are frequent, they raise the percentile. With fewer than five
+    // orders, the usual size is their median or the shop's 80th percentile, whichever is larger.
     private const string Bulk = "10";
     private const string UsualShare = "0.8";
     private const string FewOrders = "5";
@@ -21,9 +21,9 @@ internal sealed class SalesStore
 
     private const int MostOrders = 256;
 
-    // Sales of a page of products by day, with what was set aside. Without "offset 0" the planner may read the lines
-    // of all products for each page, and with a join in place of the arrays a page's lines once for each product.
-    // Only whole days tell what is usual.
+    // The daily sales of a page of products, with the excluded outliers. Without "offset 0", the planner may read the
+    // lines of all products for each page. With a join instead of the arrays, it may read a page's lines once per
+    // product. Only complete days determine the usual order size.
     private static string DailySales(string which) => $"""
         with chosen as (
             select distinct product_id from order_lines
@@ -78,7 +78,7 @@ internal sealed class SalesStore
         order by product_id
         """;
 
-    // Stock follows at once, by these lines alone: a job puts right what comes late. An import waits for a run.
+    // Stock is reduced immediately by these lines, and a job corrects for late messages. Imports wait for a run.
     private const string AddLines = """
         with added as (
             insert into order_lines (order_id, product_id, placed_at, day, units, revenue, list_revenue, cost,
@@ -122,15 +122,13 @@ internal sealed class SalesStore
         _groups = new MessageGroups<OrderPlaced>(MostOrders, AddTogetherAsync);
     }
 
-    /// <summary>
-    /// Adds an order's lines, together with other orders'; lines that are there already stay as they are.
-    /// </summary>
+    /// <summary>Adds an order's lines, batched with other orders. Existing lines are unchanged.</summary>
     public Task AddAsync(OrderPlaced order, CancellationToken cancellation) => _groups.WriteAsync(order, cancellation);
 
-    /// <summary>Notes that an order is void, whether its lines are here already or come later.</summary>
+    /// <summary>Records that an order is cancelled, whether its lines have already arrived or arrive later.</summary>
     /// <param name="orderId">The order.</param>
     /// <param name="imported">Whether the cancellation is part of an imported history, which waits for a run.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task CancelAsync(string orderId, bool imported, CancellationToken cancellation)
     {
         // Imported lines never lowered the stock.
@@ -146,7 +144,7 @@ internal sealed class SalesStore
         await _database.ExecuteAsync(sql, new { orderId, imported }, cancellation);
     }
 
-    /// <summary>Puts sales on the day that they have in the shop's time zone, should that have been changed.</summary>
+    /// <summary>Reassigns sales to their day in the shop's time zone, in case the zone has changed.</summary>
     public async Task FollowTimeZoneAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -158,8 +156,8 @@ internal sealed class SalesStore
     }
 
     /// <summary>
-    /// The last day whose sales are known: yesterday in a shop that sells, even if it sold nothing then; the last day
-    /// of a history that was only imported. Null before the first sale.
+    /// Returns the last day whose sales are known, or null before the first sale. This is yesterday for a live shop,
+    /// even if it sold nothing then, or the last day of an imported history.
     /// </summary>
     public async Task<DateOnly?> ReadLastDayAsync(CancellationToken cancellation)
     {
@@ -174,7 +172,7 @@ internal sealed class SalesStore
             Sql, new { Yesterday = _shop.DayOf(_clock.GetUtcNow()).AddDays(-1) }, cancellation);
     }
 
-    /// <summary>Those of some products that neither the catalogue nor any order knows.</summary>
+    /// <summary>Returns those of the given products that are in neither the catalogue nor any order.</summary>
     public async Task<IReadOnlySet<string>> FindUnknownAsync(string[] productIds, CancellationToken cancellation)
     {
         const string Sql = """
@@ -187,7 +185,7 @@ internal sealed class SalesStore
         return rows.ToHashSet(StringComparer.Ordinal);
     }
 
-    /// <summary>Order lines of the whole shop on each day that had any.</summary>
+    /// <summary>Returns the shop's number of order lines for each day that had any.</summary>
     public async Task<IReadOnlyDictionary<DateOnly, long>> ReadLinesByDayAsync(
         DateOnly from, DateOnly to, CancellationToken cancellation)
     {
@@ -203,7 +201,7 @@ internal sealed class SalesStore
         return rows.ToDictionary(row => row.Day, row => row.Lines);
     }
 
-    /// <summary>Units that four in five order lines of the shop have at most; 1 without any.</summary>
+    /// <summary>Returns the 80th percentile of the units in the shop's order lines, or 1 if there are none.</summary>
     public async Task<int> ReadUsualUnitsAsync(DateOnly from, DateOnly to, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -215,15 +213,15 @@ internal sealed class SalesStore
     }
 
     /// <summary>
-    /// Daily sales of the products after a cursor, by product id, that are on sale and sold lately. Unusually large
-    /// orders are set aside.
+    /// Returns the daily sales of a page of products that are on sale and sold recently, ordered by ID. Unusually large
+    /// orders are excluded.
     /// </summary>
     public async Task<IReadOnlyList<ProductSales>> ReadAsync(
         string after, SalesWindow window, int count, CancellationToken cancellation) =>
         await _database.QueryAsync<ProductSales>(
             DailySales("product_id > @after"), With(window, new { after, count }), cancellation);
 
-    /// <summary>The same of some products.</summary>
+    /// <summary>Returns the daily sales of the given products, if they are on sale and sold recently.</summary>
     public async Task<IReadOnlyList<ProductSales>> ReadAsync(
         string[] productIds, SalesWindow window, CancellationToken cancellation) =>
         await _database.QueryAsync<ProductSales>(
@@ -261,10 +259,10 @@ internal sealed class SalesStore
     }
 }
 
-/// <summary>Which sales are read.</summary>
+/// <summary>The range of sales to read.</summary>
 /// <param name="From">First day.</param>
 /// <param name="SoldSince">Products that have sold nothing since this day are left out.</param>
-/// <param name="Origin">Last whole day.</param>
-/// <param name="To">Last day: that one, or the next, which is not over.</param>
-/// <param name="UsualUnits">Units that four in five order lines of the shop have at most.</param>
+/// <param name="Origin">The last complete day.</param>
+/// <param name="To">The last day to read: the origin, or the incomplete day after it.</param>
+/// <param name="UsualUnits">The 80th percentile of the units in the shop's order lines.</param>
 internal sealed record SalesWindow(DateOnly From, DateOnly SoldSince, DateOnly Origin, DateOnly To, int UsualUnits);

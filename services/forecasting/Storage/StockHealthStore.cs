@@ -3,13 +3,13 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>What stock is worth against what is expected to sell.</summary>
+/// <summary>Compares stock with expected sales.</summary>
 internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider clock)
 {
-    // Stock for more days than this is too much.
+    // Stock that lasts longer than this many days is overstock.
     private const int MostDaysOfCover = 90;
 
-    // The state of each product on sale, and a page of those that are asked for.
+    // Computes the state of each product on sale and returns the requested page.
     private const string Judged = $"""
         with {PurchaseOrderStore.Ordered}, known as (
             select products.product_id, products.name, supplier, stock, coalesce(units, 0)::int as under_way,
@@ -41,15 +41,15 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
         offset @skip limit @count
         """;
 
-    /// <summary>Every state, the one to look at first first.</summary>
+    /// <summary>All states, most urgent first.</summary>
     public static IReadOnlyList<string> States { get; } = ["out_of_stock", "low", "overstock", "unsold", "healthy"];
 
     /// <summary>Products on sale whose stock is known, by state; first those with the most units at stake.</summary>
     /// <param name="state">One of <see cref="States"/>; null for all.</param>
-    /// <param name="supplier">Of products bought from it; null for all.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="supplier">The supplier to filter by, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<StockHealth>> ReadAsync(
         string? state, string? supplier, int skip, int count, CancellationToken cancellation)
     {
@@ -69,31 +69,33 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
     }
 }
 
-/// <summary>The stock of one product against its demand.</summary>
+/// <summary>A product's stock compared with its expected demand.</summary>
 internal sealed record StockHealth
 {
     public required string ProductId { get; init; }
 
     public required string Name { get; init; }
 
-    /// <summary>Who sells it to the shop, if known.</summary>
+    /// <summary>The supplier ID, if known.</summary>
     public string? Supplier { get; init; }
 
-    /// <summary>out_of_stock, low (an order is due), overstock, unsold (nobody buys it), or healthy.</summary>
+    /// <summary>
+    /// The state: out_of_stock, low (an order is due), overstock, unsold (no demand is expected) or healthy.
+    /// </summary>
     public required string State { get; init; }
 
     /// <summary>The number of units in stock.</summary>
     public required int Stock { get; init; }
 
-    /// <summary>Units that were ordered and have not come.</summary>
+    /// <summary>The units on order that have not arrived.</summary>
     public required int UnderWay { get; init; }
 
     /// <summary>The expected demand in units per day.</summary>
     public required double ExpectedPerDay { get; init; }
 
-    /// <summary>How long the stock lasts; null if nothing is expected to sell.</summary>
+    /// <summary>The number of days that the stock will last, or null if no sales are expected.</summary>
     public double? DaysOfCover { get; init; }
 
-    /// <summary>Units that would have sold since it ran out, as far as is known; null while in stock.</summary>
+    /// <summary>The estimated units of sales lost since the product ran out, or null while it is in stock.</summary>
     public double? UnitsLost { get; init; }
 }

@@ -6,13 +6,14 @@ using Npgsql;
 namespace Ecom.Forecasting.Storage;
 
 /// <summary>
-/// Names, prices, stock and what is sold: table <c>products</c>, where the highest version wins, with
-/// <c>price_changes</c>, <c>stock_levels</c> and <c>stock_outs</c>.
+/// Stores names, prices, stock and availability in the table <c>products</c>, where the highest version wins. Their
+/// history is in <c>price_changes</c>, <c>stock_levels</c> and <c>stock_outs</c>.
 /// </summary>
 internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
 {
     /// <summary>
-    /// Condition in SQL on a left join of <c>products</c>: sold at <c>@now</c>. What the catalogue does not know is.
+    /// A SQL condition on a left join of <c>products</c> that is true if the product is on sale at <c>@now</c>.
+    /// Products missing from the catalogue count as on sale.
     /// </summary>
     public const string OnSale = """
         (active is not false and coalesce(available_from <= @now, true) and coalesce(available_until > @now, true))
@@ -27,8 +28,8 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     private const string IsNews =
         "(excluded.told_stock is distinct from products.told_stock or @StockReportedAt > products.told_at)";
 
-    // Versions may overtake each other. An unchanged price is left out of the history only if the version before it is
-    // known, and a version that comes late still adds its price and stock.
+    // Versions can arrive out of order. An unchanged price is omitted from the history only if the previous version is
+    // known, and a late version still adds its price and stock.
     private const string Upsert = $"""
         with before as (
             select version, active, available_from, available_until from products where product_id = @ProductId
@@ -97,10 +98,10 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     }
 
     /// <summary>
-    /// Keeps a product. A number that was sent before is no news of the stock, unless the message says that it was sent
-    /// later: most changes are of something else.
+    /// Saves a product. An unchanged stock number is ignored unless the message has a later report time, because most
+    /// changes concern other fields.
     /// </summary>
-    /// <returns>Whether it is now sold on other days, and so has to be forecast again.</returns>
+    /// <returns>Whether its availability changed, so that it must be forecast again.</returns>
     public async Task<bool> UpsertAsync(ProductChanged product, CancellationToken cancellation)
     {
         var sentAt = product.StockReportedAt ?? product.ChangedAt;
@@ -126,15 +127,15 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
             cancellation);
     }
 
-    /// <summary>Lowers stock by what was sold since the shop reported it.</summary>
+    /// <summary>Subtracts the units sold since the shop last reported the stock.</summary>
     public Task FollowSalesAsync(CancellationToken cancellation) =>
         database.ExecuteAsync(FollowSales("true"), null, cancellation);
 
-    /// <summary>SQL that lowers the stock of some products by what was sold.</summary>
+    /// <summary>Returns the SQL that subtracts sales from the stock of the selected products.</summary>
     /// <param name="which">Condition on a row of <c>products</c>.</param>
     /// <remarks>
-    /// Locks the products in a statement of their own: the next one sees what was sold while the lock was waited for.
-    /// Each line has at least one unit, so no more lines are read than there were units, however long ago that was.
+    /// The products are locked in a separate statement, so that the next one sees sales committed during the wait. Each
+    /// line has at least one unit, so the number of lines read is limited by the reported stock, however old it is.
     /// </remarks>
     public static string FollowSales(string which) =>
         $"""
@@ -157,7 +158,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
             where products.product_id = left_over.product_id and stock <> remaining;
             """;
 
-    /// <summary>Stock at the end of each day, as far as it was reported, and what was sold.</summary>
+    /// <summary>Returns the stock at the end of each day, where it is known, and the units sold.</summary>
     public async Task<IReadOnlyList<StockDay>> ReadDaysAsync(
         string productId, DateOnly from, DateOnly to, CancellationToken cancellation)
     {
@@ -189,7 +190,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
         return await database.QueryAsync<StockDay>(Sql, new { productId, from, to }, cancellation);
     }
 
-    /// <summary>A product's name; null if the catalogue does not know it.</summary>
+    /// <summary>Returns a product's name, or null if it is not in the catalogue.</summary>
     public async Task<string?> FindNameAsync(string productId, CancellationToken cancellation)
     {
         return await database.ExecuteScalarAsync<string?>(
@@ -203,7 +204,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
             "select stock from products where product_id = @productId", new { productId }, cancellation);
     }
 
-    /// <summary>Last day on which the catalogue sells a product; null if no end is known.</summary>
+    /// <summary>Returns a product's last day of sale in the catalogue, or null if there is none.</summary>
     public Task<DateOnly?> FindLastDayAsync(string productId, CancellationToken cancellation) =>
         database.QuerySingleOrDefaultAsync<DateOnly?>(
             $"select {LastDay} from products where product_id = @productId",
@@ -227,12 +228,12 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop)
     }
 }
 
-/// <summary>A time in which a product could not be bought for want of stock.</summary>
+/// <summary>A period in which a product was out of stock.</summary>
 internal sealed record StockOut
 {
     public required string ProductId { get; init; }
 
-    /// <summary>The last day before it on which the shop reported that there was stock; null if it never did.</summary>
+    /// <summary>The last earlier day on which the shop reported stock, or null if it never did.</summary>
     public DateOnly? InStock { get; init; }
 
     /// <summary>The day on which there was stock again; null if there is none yet.</summary>
@@ -244,7 +245,9 @@ internal sealed record StockDay
 {
     public required DateOnly Day { get; init; }
 
-    /// <summary>Units at its end: what the shop reported last, less what was sold since; null if unknown.</summary>
+    /// <summary>
+    /// The units at the end of the day: the last reported stock minus later sales. It is null if unknown.
+    /// </summary>
     public int? Stock { get; init; }
 
     /// <summary>Units sold on that day.</summary>

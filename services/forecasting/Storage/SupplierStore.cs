@@ -4,14 +4,14 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>From whom the shop buys: table <c>suppliers</c>.</summary>
+/// <summary>Stores suppliers in the table <c>suppliers</c>.</summary>
 internal sealed class SupplierStore(NpgsqlDataSource database)
 {
     /// <summary>Suppliers by id, with how long their deliveries took.</summary>
-    /// <param name="supplierId">Only this one; null for all.</param>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="supplierId">The supplier to return, or null for all.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<Supplier>> ReadAsync(
         string? supplierId, int skip, int count, CancellationToken cancellation)
     {
@@ -38,11 +38,11 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
         return await database.QueryAsync<Supplier>(Sql, new { supplierId, skip, count }, cancellation);
     }
 
-    /// <returns>Null if it is not known.</returns>
+    /// <returns>Null if the supplier does not exist.</returns>
     public async Task<Supplier?> FindAsync(string supplierId, CancellationToken cancellation) =>
         (await ReadAsync(supplierId, 0, 1, cancellation)).SingleOrDefault();
 
-    /// <summary>Saves a supplier, in place of the one that had its id.</summary>
+    /// <summary>Adds or replaces a supplier.</summary>
     public async Task SaveAsync(Supplier supplier, CancellationToken cancellation)
     {
         const string Sql = """
@@ -60,10 +60,14 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
         await database.ExecuteAsync(Sql, supplier, cancellation);
     }
 
-    /// <summary>A product of the supplier whose order would have to cover more days than this; null if none.</summary>
+    /// <summary>
+    /// Returns one of the supplier's products whose cover exceeds the limit, or null if there is none.
+    /// </summary>
     /// <param name="supplierId">The supplier.</param>
-    /// <param name="longestCover">Most days that an order can cover beyond the supplier's lead time.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="longestCover">
+    /// The maximum number of days that an order can cover beyond the supplier's lead time.
+    /// </param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<string?> FindTooFarAsync(string supplierId, int longestCover, CancellationToken cancellation)
     {
         const string Sql = """
@@ -76,8 +80,8 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
         return await database.ExecuteScalarAsync<string?>(Sql, new { supplierId, longestCover }, cancellation);
     }
 
-    /// <summary>Forgets a supplier, unless it has open orders; its products have none from then on.</summary>
-    /// <returns>Its open orders.</returns>
+    /// <summary>Deletes a supplier unless it has open orders. Its products then have no supplier.</summary>
+    /// <returns>The IDs of its open orders.</returns>
     public async Task<IReadOnlyList<Guid>> DeleteAsync(string supplierId, CancellationToken cancellation)
     {
         const string Open = """
@@ -100,43 +104,49 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>A supplier and its terms; null is as the options of the service say.</summary>
+/// <summary>A supplier and its terms. Null values use the service's defaults.</summary>
 internal sealed record Supplier
 {
     public required string SupplierId { get; init; }
 
-    /// <summary>For people.</summary>
+    /// <summary>The display name.</summary>
     public required string Name { get; init; }
 
     /// <summary>Days from an order to its arrival.</summary>
     public int? LeadTimeDays { get; init; }
 
-    /// <summary>Standard deviation of these days; null is none.</summary>
+    /// <summary>The standard deviation of the lead time, in days. Null means 0.</summary>
     public double? LeadTimeDeviation { get; init; }
 
-    /// <summary>Fewest units of a product in an order; null is 1.</summary>
+    /// <summary>The minimum number of units of a product in an order. Null means 1.</summary>
     public int? MinimumQuantity { get; init; }
 
-    /// <summary>Units that come together; null is 1.</summary>
+    /// <summary>The number of units in a pack. Null means 1.</summary>
     public int? PackSize { get; init; }
 
-    /// <summary>What an order of one product costs, apart from its goods, minor units of the base currency.</summary>
+    /// <summary>
+    /// The fixed cost of ordering one product, excluding the goods, in minor units of the base currency.
+    /// </summary>
     public long? OrderCost { get; init; }
 
-    /// <summary>Products that are bought from it.</summary>
+    /// <summary>The number of products bought from this supplier.</summary>
     public long Products { get; init; }
 
-    /// <summary>Orders of which something has still to come.</summary>
+    /// <summary>The number of orders that are not fully delivered.</summary>
     public long OpenOrders { get; init; }
 
-    /// <summary>Mean days that its orders took until all of them had come; null before the first one.</summary>
+    /// <summary>
+    /// The mean number of days until an order was fully delivered, or null before the first delivery.
+    /// </summary>
     public double? DeliveryDays { get; init; }
 
-    /// <summary>Standard deviation of these; null before the second one.</summary>
+    /// <summary>The standard deviation of the delivery days, or null before the second delivery.</summary>
     public double? DeliveryDeviation { get; init; }
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>Client of the key that sent it, or that named it first in a product's supply.</summary>
+    /// <summary>
+    /// The client name of the API key that saved the supplier, or that first named it in a product's supply terms.
+    /// </summary>
     public required string UpdatedBy { get; init; }
 }

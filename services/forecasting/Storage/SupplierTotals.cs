@@ -3,13 +3,13 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>What the open proposals come to, by supplier.</summary>
+/// <summary>Sums the open reorder proposals by supplier.</summary>
 internal sealed class SupplierTotals(NpgsqlDataSource database)
 {
     /// <summary>Suppliers with open proposals, the greatest value first.</summary>
-    /// <param name="skip">Rows to leave out.</param>
-    /// <param name="count">Most rows.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="skip">The number of rows to skip.</param>
+    /// <param name="count">The maximum number of rows.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<SupplierTotal>> ReadAsync(int skip, int count, CancellationToken cancellation)
     {
         const string Most = "9223372036854775807";
@@ -33,13 +33,13 @@ internal sealed class SupplierTotals(NpgsqlDataSource database)
     }
 }
 
-/// <summary>The open proposals of one supplier together. Amounts are minor units of the base currency.</summary>
+/// <summary>The totals of one supplier's open proposals. Amounts are in minor units of the base currency.</summary>
 internal sealed record SupplierTotal
 {
-    /// <summary>Null for the products that have none.</summary>
+    /// <summary>The supplier ID, or null for products without a supplier.</summary>
     public string? Supplier { get; init; }
 
-    /// <summary>For people.</summary>
+    /// <summary>The supplier's display name.</summary>
     public string? Name { get; init; }
 
     /// <summary>The number of open proposals.</summary>
@@ -48,12 +48,12 @@ internal sealed record SupplierTotal
     /// <summary>The total number of units proposed.</summary>
     public required long Units { get; init; }
 
-    /// <summary>What the goods cost, as far as that is known.</summary>
+    /// <summary>The total cost of the goods whose unit cost is known.</summary>
     public required long Value { get; init; }
 
-    /// <summary>Proposals that the value leaves out, since the cost of a unit is unknown.</summary>
+    /// <summary>The number of proposals excluded from the value because their unit cost is unknown.</summary>
     public required int ProposalsWithoutCost { get; init; }
 
-    /// <summary>What placing the orders costs on top, one per proposal, as far as that is known.</summary>
+    /// <summary>The sum of the known fixed order costs, with one order per proposal.</summary>
     public required long OrderCosts { get; init; }
 }

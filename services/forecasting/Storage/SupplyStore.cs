@@ -3,11 +3,15 @@ using Npgsql;
 
 namespace Ecom.Forecasting.Storage;
 
-/// <summary>How products are bought: table <c>supply</c>, with the terms of their suppliers.</summary>
+/// <summary>
+/// Stores products' supply terms in the table <c>supply</c> and combines them with their suppliers' terms.
+/// </summary>
 internal sealed class SupplyStore(NpgsqlDataSource database)
 {
-    /// <summary>Query in SQL: the terms of each product for which something was set, its own before its
-    /// supplier's. The cost of an order sets the cover, so it is left out where days or a policy do.</summary>
+    /// <summary>
+    /// A SQL query for the effective terms of each product that has any. A product's own terms override its supplier's.
+    /// The order cost determines the cover, so it is omitted if cover days or a policy already do.
+    /// </summary>
     public const string Terms = """
         select product_id, supplier, policy, order_quantity, last_day, last_day_since, unit_cost, shortage_cost,
                holding_cost, case when policy <> 'order_up_to' then 0 else cover_days end as cover_days,
@@ -23,16 +27,16 @@ internal sealed class SupplyStore(NpgsqlDataSource database)
         left join suppliers on supplier_id = supplier
         """;
 
-    /// <summary>What was set for a product and its supplier; null if nothing was.</summary>
+    /// <summary>Returns a product's terms combined with its supplier's, or null if none are set.</summary>
     public async Task<ProductSupply?> FindAsync(string productId, CancellationToken cancellation) =>
         (await ReadAsync([productId], cancellation)).GetValueOrDefault(productId);
 
-    /// <summary>What was set for a product itself, without its supplier's terms; null if nothing was.</summary>
+    /// <summary>Returns a product's own terms without its supplier's, or null if none are set.</summary>
     public Task<ProductSupply?> FindOwnAsync(string productId, CancellationToken cancellation) =>
         database.QuerySingleOrDefaultAsync<ProductSupply>(
             "select * from supply where product_id = @productId", new { productId }, cancellation);
 
-    /// <summary>What was set for products and their suppliers, by id; the others are not in it.</summary>
+    /// <summary>Returns the combined terms of the given products by ID. Products without terms are omitted.</summary>
     public async Task<IReadOnlyDictionary<string, ProductSupply>> ReadAsync(
         string[] productIds, CancellationToken cancellation)
     {
@@ -41,7 +45,7 @@ internal sealed class SupplyStore(NpgsqlDataSource database)
         return rows.ToDictionary(supply => supply.ProductId);
     }
 
-    /// <summary>Replaces what is known of a product. A supplier that is new has no terms yet.</summary>
+    /// <summary>Replaces a product's supply terms. An unknown supplier is created without terms.</summary>
     public async Task SaveAsync(ProductSupply supply, CancellationToken cancellation)
     {
         const string Sql = """
@@ -72,7 +76,7 @@ internal sealed class SupplyStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>How one product is bought; null is as its supplier's terms or the options of the service say.</summary>
+/// <summary>A product's supply terms. Null values use the supplier's terms or the service's defaults.</summary>
 internal sealed record ProductSupply
 {
     public required string ProductId { get; init; }
@@ -84,13 +88,13 @@ internal sealed record ProductSupply
     /// <summary>Standard deviation of the lead time.</summary>
     public double? LeadTimeDeviation { get; init; }
 
-    /// <summary>How it is replenished; null is order_up_to.</summary>
+    /// <summary>The replenishment policy. Null means order_up_to.</summary>
     public string? Policy { get; init; }
 
-    /// <summary>Units of each order under fixed_quantity.</summary>
+    /// <summary>The number of units in each order, for the fixed_quantity policy.</summary>
     public int? OrderQuantity { get; init; }
 
-    /// <summary>Last day of sale under once.</summary>
+    /// <summary>The last day of sale, for the once policy.</summary>
     public DateOnly? LastDay { get; init; }
 
     public int? CoverDays { get; init; }
@@ -104,17 +108,17 @@ internal sealed record ProductSupply
     /// <summary>Minor units of the base currency.</summary>
     public long? UnitCost { get; init; }
 
-    /// <summary>What a unit short costs, minor units of the base currency.</summary>
+    /// <summary>The cost of being one unit short, in minor units of the base currency.</summary>
     public long? ShortageCost { get; init; }
 
-    /// <summary>What a unit that is left costs, minor units of the base currency.</summary>
+    /// <summary>The cost of one unit left over, in minor units of the base currency.</summary>
     public long? HoldingCost { get; init; }
 
-    /// <summary>What placing an order costs, apart from its goods, minor units of the base currency.</summary>
+    /// <summary>The fixed cost of an order, excluding the goods, in minor units of the base currency.</summary>
     public long? OrderCost { get; init; }
 
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>Client of the key that sent it.</summary>
+    /// <summary>The client name of the API key that saved the terms.</summary>
     public required string UpdatedBy { get; init; }
 }

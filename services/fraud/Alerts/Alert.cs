@@ -3,41 +3,43 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>An alert with its state.</summary>
+/// <summary>A fraud alert and its current state.</summary>
 internal sealed record Alert
 {
-    /// <summary>Where it stands in the order of raising: the cursor.</summary>
+    /// <summary>The position in the order in which alerts were raised. It is the paging cursor.</summary>
     public required long Position { get; init; }
 
     /// <summary>
-    /// open, confirmed (it was fraud), dismissed (it was not) or closed (nobody knows: see <see cref="Outcome"/>).
+    /// One of open, confirmed (fraud), dismissed (not fraud) or closed (undetermined; see <see cref="Outcome"/>).
     /// </summary>
     public required string State { get; init; }
 
     /// <summary>confirmed_fraud, suspected, false_positive or inconclusive; null while open.</summary>
     public required string? Outcome { get; init; }
 
-    /// <summary>What the person who closed it wrote; null if nothing.</summary>
+    /// <summary>The note written when the alert was closed, or null if there is none.</summary>
     public required string? Note { get; init; }
 
-    /// <summary>Entity, leading reason and start of the window: further payments of it join the alert.</summary>
+    /// <summary>The entity, leading reason and window start. Later payments with the same key join the alert.</summary>
     public required string DedupKey { get; init; }
 
     public required FraudSeverity Severity { get; init; }
 
-    /// <summary>The hardest decision on its payments.</summary>
+    /// <summary>The strictest decision among the alert's payments.</summary>
     public required FraudDecision Decision { get; init; }
 
     /// <summary>The highest score of its payments, in [0, 1].</summary>
     public required double Score { get; init; }
 
-    /// <summary>Payments so far.</summary>
+    /// <summary>The number of payments in the alert.</summary>
     public required int Occurrences { get; init; }
 
-    /// <summary>What is at stake over all of them, in the base currency.</summary>
+    /// <summary>The total amount of the alert's payments, in the base currency.</summary>
     public required Money AmountAtRisk { get; init; }
 
-    /// <summary>Rises with each change; send it back as If-Match or <c>version</c> to change what you saw.</summary>
+    /// <summary>
+    /// Increases with each change. Send it as If-Match or <c>version</c> to detect concurrent changes.
+    /// </summary>
     public required int Version { get; init; }
 
     public required DateTimeOffset? AcknowledgedAt { get; init; }
@@ -46,41 +48,43 @@ internal sealed record Alert
 
     public required string? Assignee { get; init; }
 
-    /// <summary>The case that it is in; null for an alert of before there were cases.</summary>
+    /// <summary>
+    /// The case that contains the alert, or null if the alert was raised before cases were introduced.
+    /// </summary>
     public required Guid? CaseId { get; init; }
 
-    /// <summary>When its last payment was tried.</summary>
+    /// <summary>The time at which the alert's latest payment was attempted.</summary>
     public required DateTimeOffset LastAt { get; init; }
 
     public required DateTimeOffset? ClosedAt { get; init; }
 
     public required string? ClosedBy { get; init; }
 
-    /// <summary>The ring whose campaign it is; null if it is of none.</summary>
+    /// <summary>The ring whose campaign the alert covers, or null if there is none.</summary>
     public required Guid? RingId { get; init; }
 
-    /// <summary>Customers of the ring at the last payment.</summary>
+    /// <summary>The number of customers in the ring at the time of the latest payment.</summary>
     public required int? RingCustomers { get; init; }
 
-    /// <summary>The alert that its payments are in now, when it turned out to be part of a campaign.</summary>
+    /// <summary>The campaign alert that this alert's payments were merged into, or null if it was not merged.</summary>
     public required Guid? MergedInto { get; init; }
 
-    /// <summary>The alert as it was raised.</summary>
+    /// <summary>The alert as it was first raised.</summary>
     public required FraudAlertRaised Raised { get; init; }
 }
 
-/// <summary>A payment of an alert.</summary>
+/// <summary>A payment that belongs to an alert.</summary>
 internal sealed record AlertPayment
 {
     public required string PaymentId { get; init; }
 
-    /// <summary>Minor units of the base currency.</summary>
+    /// <summary>The amount in minor units of the base currency.</summary>
     public required long BaseAmount { get; init; }
 
     public required DateTimeOffset OccurredAt { get; init; }
 }
 
-/// <summary>Which alerts a list has; what is null does not matter.</summary>
+/// <summary>The filter for listing alerts. Null properties are ignored.</summary>
 internal sealed record AlertFilter
 {
     public string? State { get; init; }
@@ -93,10 +97,10 @@ internal sealed record AlertFilter
 
     public string? Device { get; init; }
 
-    /// <summary>The order that one of its payments is for.</summary>
+    /// <summary>The order id of any of the alert's payments.</summary>
     public string? Order { get; init; }
 
-    /// <summary>One of its payments.</summary>
+    /// <summary>The id of any of the alert's payments.</summary>
     public string? Payment { get; init; }
 
     public string? Reason { get; init; }

@@ -6,13 +6,15 @@ using Ecom.Fraud.Scoring;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>What makes payments one alert: the entity that the leading reason is about, and that reason.</summary>
+/// <summary>
+/// Builds the key that groups payments into one alert: the leading reason and the entity it refers to.
+/// </summary>
 internal static class AlertKey
 {
-    // Without a reason the score alone decided.
+    // Used when there is no reason, so the score alone decided.
     private const string NoReason = "score";
 
-    // What a model found is one suspicion, whichever feature weighed most.
+    // All model reasons share one code, whichever feature contributed most.
     private const string Model = "model";
 
     private static readonly EntityKind[] _kinds =
@@ -20,8 +22,8 @@ internal static class AlertKey
 
     private static readonly EntityKind[] _strangers = [EntityKind.IpNetwork, EntityKind.Address, EntityKind.Shop];
 
-    /// <summary>Entity and leading reason of a payment: "device:d-7|device_ring".</summary>
-    /// <remarks>An entity that the payment lacks gives way to another; a payment without any is alone.</remarks>
+    /// <summary>Returns the entity and leading reason of a payment, such as "device:d-7|device_ring".</summary>
+    /// <remarks>Falls back to another entity if that one is missing, and to the payment id if there is none.</remarks>
     public static string BaseOf(
         PaymentAttempted payment, IReadOnlyList<FraudReason> reasons, IReadOnlyDictionary<string, EntityKind> entities)
     {
@@ -40,17 +42,21 @@ internal static class AlertKey
         return $"payment:{payment.PaymentId}|{code}";
     }
 
-    /// <summary>Key of the alert of a ring: its payments are one, whatever their reasons.</summary>
+    /// <summary>
+    /// Returns the key of a ring's alert, which groups the ring's payments regardless of their reasons.
+    /// </summary>
     public static string OfRing(Guid ringId) => $"ring:{ringId}|campaign";
 
-    /// <summary>Key of the alert for a surge of unrelated payments with the same leading reason.</summary>
+    /// <summary>Returns the key of the alert for a surge of unrelated payments with the same leading reason.</summary>
     public static string OfSurge(string code) => $"shop:{ShopEvent.Shop}|{code}";
 
-    /// <summary>Whether a key is of what strangers share only if they belong together, over hours or days.</summary>
+    /// <summary>
+    /// Returns whether the key's entity (network, address or shop) links different customers over hours or days.
+    /// </summary>
     public static bool IsOfStrangers(string dedupBase) =>
         _strangers.Any(kind => dedupBase.StartsWith($"{kind}:", StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>The key as others see it: with the start of the window.</summary>
+    /// <summary>Returns the public key, which includes the start of the window.</summary>
     public static string Of(string dedupBase, DateTimeOffset windowStart) => string.Create(
         CultureInfo.InvariantCulture, $"{dedupBase}|{windowStart.ToUniversalTime():yyyy-MM-ddTHH:mm:ss.FFFZ}");
 

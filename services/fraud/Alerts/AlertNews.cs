@@ -6,7 +6,7 @@ using Ecom.ServiceDefaults.Messaging;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>What others get of an alert: on the bus, and as an event.</summary>
+/// <summary>An alert change in its two published forms: a bus message and an entry in the event log.</summary>
 internal sealed record AlertNews(OutboxMessage Message, NewEvent Event)
 {
     public static AlertNews Of(FraudAlertRaised alert, string? traceParent) => new(

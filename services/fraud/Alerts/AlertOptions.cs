@@ -3,19 +3,21 @@ using Ecom.Features;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>Section <c>Fraud:Alerts</c>: what is one alert, and how urgent it is.</summary>
+/// <summary>
+/// The <c>Fraud:Alerts</c> settings, which control how payments are grouped into alerts and their severity.
+/// </summary>
 internal sealed class AlertOptions
 {
     /// <summary>
-    /// Payments of one entity and leading reason, tried within this time of an alert's first payment, join the alert.
-    /// Event time. Default 30 minutes.
+    /// Payments with the same entity and leading reason join an alert if they were attempted within this time of its
+    /// first payment (event time). The default is 30 minutes.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:01", "7.00:00:00")]
     public TimeSpan DedupWindow { get; init; } = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// What a reason is about, where its code does not begin with it ("device_ring" is about the device). Reasons that
-    /// are in neither are about the customer.
+    /// The entity for each reason code that does not start with an entity name (as "device_ring" does). All other
+    /// reasons refer to the customer.
     /// </summary>
     public Dictionary<string, EntityKind> Entities { get; init; } =
         new(StringComparer.Ordinal)
@@ -28,27 +30,28 @@ internal sealed class AlertOptions
         };
 
     /// <summary>
-    /// With this many open alerts for one leading reason of the model within <see cref="DedupWindow"/>, further
-    /// payments with that reason share one alert. Default 20.
+    /// The number of open alerts with the same leading model reason within <see cref="DedupWindow"/> after which
+    /// further payments with that reason share one alert. The default is 20.
     /// </summary>
     [Range(2, 1_000_000)]
     public int SurgeAlerts { get; init; } = 20;
 
-    /// <summary>Score from which an alert for review is of medium severity. Default 0.7.</summary>
+    /// <summary>The minimum score at which a review alert has medium severity. The default is 0.7.</summary>
     [Range(0.0, 1.0)]
     public double MediumScore { get; init; } = 0.7;
 
-    /// <summary>From this many payments on, an alert is one step more severe. Default 10.</summary>
+    /// <summary>The number of payments that raises an alert's severity by one level. The default is 10.</summary>
     [Range(2, 1_000_000)]
     public int ManyOccurrences { get; init; } = 10;
 
     /// <summary>
-    /// From this amount at risk on, in minor units of the base currency, one more. Default: some 1,000 euros' worth.
+    /// The amount at risk, in minor units of the base currency, that raises the severity by one level. The default is
+    /// the equivalent of about 1,000 euros.
     /// </summary>
     [Range(1, long.MaxValue)]
     public long? LargeAmount { get; init; }
 
-    /// <summary>Streams of events that one replica serves at once. Default 50.</summary>
+    /// <summary>The maximum number of concurrent event streams per replica. The default is 50.</summary>
     [Range(1, 10_000)]
     public int MaxStreams { get; init; } = 50;
 }

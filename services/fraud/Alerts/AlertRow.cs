@@ -5,7 +5,7 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>A row of <c>alerts</c>, and what others get of it.</summary>
+/// <summary>A row of the <c>alerts</c> table.</summary>
 internal sealed record AlertRow
 {
     public const string Columns = """
@@ -94,7 +94,7 @@ internal sealed record AlertRow
         Raised = JsonSerializer.Deserialize<FraudAlertRaised>(Body, JsonSerializerOptions.Web)!,
     };
 
-    /// <summary>The update that tells others how the alert is now.</summary>
+    /// <summary>Returns the update message that reports the alert's current state.</summary>
     public FraudAlertUpdated ToUpdate(string change, DateTimeOffset now, string? by = null) => new()
     {
         AlertId = AlertId,
@@ -127,7 +127,7 @@ internal sealed record AlertRow
     };
 }
 
-/// <summary>What can happen to an alert after it was raised.</summary>
+/// <summary>The kinds of change to an alert after it was raised.</summary>
 internal static class AlertChange
 {
     public const string Occurred = "occurred";

@@ -3,36 +3,36 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>What became of a wish to change something.</summary>
+/// <summary>The result of a request to change an alert or case.</summary>
 internal enum ChangeResult
 {
-    /// <summary>Changed, or so already.</summary>
+    /// <summary>The change was applied, or had been applied already.</summary>
     Done,
 
     NotFound,
 
-    /// <summary>Somebody changed it since the version that was named.</summary>
+    /// <summary>The resource has changed since the expected version.</summary>
     Stale,
 
-    /// <summary>Its state does not allow it.</summary>
+    /// <summary>The resource's state does not allow the change.</summary>
     Refused,
 
-    /// <summary>Somebody else has it locked.</summary>
+    /// <summary>Another client holds the lock.</summary>
     Locked,
 }
 
-/// <summary>What became of a wish to change something, and how the thing is now.</summary>
+/// <summary>The result of a change request, with the current state of the resource.</summary>
 internal sealed record Change<T>(ChangeResult Result, T? Current = default, string? Why = null);
 
-/// <summary>The version that a client believes to change, from <c>If-Match</c> or from the body.</summary>
-/// <param name="Version">Null: whatever it is.</param>
-/// <param name="IsHeader">Whether the header said it.</param>
+/// <summary>The version that the client expects to change, from <c>If-Match</c> or from the body.</summary>
+/// <param name="Version">The expected version, or null to accept any version.</param>
+/// <param name="IsHeader">Whether the version came from the header.</param>
 internal readonly record struct Expected(int? Version, bool IsHeader)
 {
     private const string Any = "*";
 
-    /// <summary>Reads the version; the header goes first.</summary>
-    /// <returns>Null if the header is not a version in quotes.</returns>
+    /// <summary>Reads the expected version. The header takes precedence over the body.</summary>
+    /// <returns>Null if the header is not a quoted version number.</returns>
     public static Expected? Of(HttpRequest request, int? inBody)
     {
         var header = request.Headers.IfMatch.ToString().Trim();
@@ -49,15 +49,15 @@ internal readonly record struct Expected(int? Version, bool IsHeader)
     public bool IsStale(int current) => Version is { } version && version != current;
 }
 
-/// <summary>Changes as answers.</summary>
+/// <summary>Converts change results to HTTP responses.</summary>
 internal static class ChangeAnswers
 {
-    /// <summary>200 with the new form and its version as ETag, or a problem that says why not.</summary>
-    /// <param name="change">What became of it.</param>
-    /// <param name="expected">What the client asked for.</param>
-    /// <param name="version">Version of the thing.</param>
-    /// <param name="what">"alert", "case".</param>
-    /// <param name="response">Where the ETag goes.</param>
+    /// <summary>Returns 200 with the updated resource and its version as the ETag, or a problem response.</summary>
+    /// <param name="change">The result of the change.</param>
+    /// <param name="expected">The version that the client expected.</param>
+    /// <param name="version">Gets the version of the resource.</param>
+    /// <param name="what">The name of the resource: "alert" or "case".</param>
+    /// <param name="response">The response on which the ETag is set.</param>
     public static Results<Ok<T>, ValidationProblem, ProblemHttpResult> Answer<T>(
         this Change<T> change, Expected expected, Func<T, int> version, string what, HttpResponse response)
         where T : class
@@ -74,7 +74,7 @@ internal static class ChangeAnswers
             ChangeResult.Stale => Problem(
                 expected.IsHeader ? StatusCodes.Status412PreconditionFailed : StatusCodes.Status409Conflict,
                 "Changed meanwhile",
-                $"Version {expected.Version} was expected, {version(change.Current!)} is the current one: see current.",
+                $"Version {expected.Version} was expected, but it is now {version(change.Current!)}. See current.",
                 change.Current),
             ChangeResult.Locked => Problem(StatusCodes.Status423Locked, "Locked", change.Why, change.Current),
             _ => Problem(StatusCodes.Status409Conflict, "Not possible in this state", change.Why, change.Current),
@@ -88,7 +88,7 @@ internal static class ChangeAnswers
         TypedResults.ValidationProblem(new Dictionary<string, string[]> { [field] = [problem] });
 
     public static ValidationProblem InvalidVersion() =>
-        Invalid("If-Match", "Must be a version in quotes, as the ETag of an answer: \"3\".");
+        Invalid("If-Match", "Must be a version in quotes, as in the ETag of a response: \"3\".");
 
     private static ProblemHttpResult Problem<T>(int status, string title, string? detail, T? current) =>
         TypedResults.Problem(

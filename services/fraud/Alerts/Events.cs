@@ -1,30 +1,30 @@
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>Something that happened to an alert or a case.</summary>
+/// <summary>An alert or case event that has not been stored yet.</summary>
 internal sealed record NewEvent
 {
-    /// <summary>Its id, also the message id on the exchange.</summary>
+    /// <summary>The event id, which is also the message id on the exchange.</summary>
     public required Guid EventId { get; init; }
 
     public Guid? AlertId { get; init; }
 
     public Guid? CaseId { get; init; }
 
-    /// <summary>"alert.raised", "alert.updated", "case.closed"…: <see cref="EventKinds"/>.</summary>
+    /// <summary>One of <see cref="EventKinds"/>, such as "alert.raised" or "case.closed".</summary>
     public required string Kind { get; init; }
 
-    /// <summary>Version of the alert or case after it.</summary>
+    /// <summary>The version of the alert or case after the event.</summary>
     public required int Version { get; init; }
 
     /// <summary>The message as JSON.</summary>
     public required string Body { get; init; }
 
-    /// <summary>Name of the message on the exchange; null if it is not for the exchange.</summary>
+    /// <summary>The message type on the exchange, or null if the event is not published there.</summary>
     public string? MessageType { get; init; }
 
     public string? RoutingKey { get; init; }
 
-    /// <summary>Client whose key made it; null if a payment did.</summary>
+    /// <summary>The API client that caused the event, or null if a payment caused it.</summary>
     public string? MadeBy { get; init; }
 
     public string? TraceParent { get; init; }
@@ -32,7 +32,7 @@ internal sealed record NewEvent
     public required DateTimeOffset At { get; init; }
 }
 
-/// <summary>An event with its place.</summary>
+/// <summary>A stored event with its position in the log.</summary>
 internal sealed record LoggedEvent
 {
     public required long Position { get; init; }
@@ -56,7 +56,7 @@ internal sealed record LoggedEvent
     public required DateTimeOffset At { get; init; }
 }
 
-/// <summary>Kinds of events, as streams and webhooks name them.</summary>
+/// <summary>The event names used by streams and webhooks.</summary>
 internal static class EventKinds
 {
     public const string AlertRaised = "alert.raised";
@@ -73,9 +73,12 @@ internal static class EventKinds
         AlertRaised, AlertUpdated, AlertEscalated, CaseOpened, CaseUpdated, CaseClosed, CaseReopened,
     ];
 
-    /// <summary>What is wrong with a choice of kinds; null if nothing. Nothing chosen is everything.</summary>
+    /// <summary>
+    /// Returns the validation error for a selection of kinds, or null if it is valid. An empty selection means all
+    /// kinds.
+    /// </summary>
     public static string? ProblemOf(IReadOnlyCollection<string> chosen) =>
-        chosen.All(All.Contains) ? null : $"Some of: {string.Join(", ", All)}.";
+        chosen.All(All.Contains) ? null : $"Must be any of: {string.Join(", ", All)}.";
 
     public static bool Fits(string kind, IReadOnlyCollection<string> chosen) =>
         chosen.Count == 0 || chosen.Contains(kind);

@@ -1,6 +1,6 @@
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>How alerts and cases end.</summary>
+/// <summary>The outcomes with which alerts and cases are closed.</summary>
 internal static class Outcome
 {
     public const string ConfirmedFraud = "confirmed_fraud";
@@ -10,7 +10,7 @@ internal static class Outcome
 
     public static IReadOnlyList<string> All { get; } = [ConfirmedFraud, Suspected, FalsePositive, Inconclusive];
 
-    /// <summary>What the outcome says of the payments; null if it is no verdict, and so no label.</summary>
+    /// <summary>Returns the fraud label for an outcome, or null if the outcome is not conclusive.</summary>
     public static bool? LabelOf(string outcome) => outcome switch
     {
         ConfirmedFraud => true,
@@ -18,7 +18,7 @@ internal static class Outcome
         _ => null,
     };
 
-    /// <summary>State of an alert that ended so.</summary>
+    /// <summary>Returns the state of an alert that is closed with the outcome.</summary>
     public static string StateOf(string outcome) => LabelOf(outcome) switch
     {
         true => AlertState.Confirmed,
@@ -27,14 +27,13 @@ internal static class Outcome
     };
 }
 
-/// <summary>States of alerts.</summary>
 internal static class AlertState
 {
     public const string Open = "open";
     public const string Confirmed = "confirmed";
     public const string Dismissed = "dismissed";
 
-    /// <summary>Closed without a verdict.</summary>
+    /// <summary>Closed without a conclusive outcome.</summary>
     public const string Closed = "closed";
 
     public static IReadOnlyList<string> All { get; } = [Open, Confirmed, Dismissed, Closed];

@@ -3,19 +3,19 @@ using Ecom.ServiceDefaults.Tables;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>How urgent an alert is.</summary>
+/// <summary>Computes the severity of alerts.</summary>
 internal static class Severity
 {
     /// <summary>
-    /// Low for a review, medium for one with a high score, high for a block; a step more for many payments, and a step
-    /// more for much money.
+    /// Returns low for a review, medium for a review with a high score, and high for a block. Many payments and a large
+    /// amount each add one level.
     /// </summary>
-    /// <param name="decision">The hardest decision on a payment of the alert.</param>
+    /// <param name="decision">The strictest decision among the alert's payments.</param>
     /// <param name="score">The highest score.</param>
-    /// <param name="occurrences">Payments.</param>
-    /// <param name="amountAtRisk">Minor units of the base currency.</param>
+    /// <param name="occurrences">The number of payments.</param>
+    /// <param name="amountAtRisk">The amount in minor units of the base currency.</param>
     /// <param name="currency">The base currency.</param>
-    /// <param name="options">Where the steps are.</param>
+    /// <param name="options">The severity thresholds.</param>
     public static FraudSeverity Of(
         FraudDecision decision,
         double score,
@@ -31,6 +31,6 @@ internal static class Severity
         return (FraudSeverity)Math.Min(steps, (int)FraudSeverity.Critical);
     }
 
-    /// <summary>As it stands in routing keys.</summary>
+    /// <summary>Returns the severity as it is written in routing keys.</summary>
     public static string Word(FraudSeverity severity) => severity.ToString().ToLowerInvariant();
 }

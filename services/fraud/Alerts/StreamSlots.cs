@@ -1,14 +1,14 @@
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>How many streams are open: each holds a connection of the service.</summary>
+/// <summary>Limits the number of open event streams, because each one holds a connection.</summary>
 internal sealed class StreamSlots
 {
     private int _taken;
 
-    /// <summary>Whether a stream is open.</summary>
+    /// <summary>Whether any stream is open.</summary>
     public bool IsAnyTaken => Volatile.Read(ref _taken) > 0;
 
-    /// <summary>Takes a slot unless the limit is reached.</summary>
+    /// <summary>Acquires a slot unless the limit has been reached.</summary>
     public bool TryTake(int limit)
     {
         if (Interlocked.Increment(ref _taken) <= limit)

@@ -8,29 +8,29 @@ using Ecom.Fraud.Storage;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>A payment that a person should see.</summary>
+/// <summary>A suspicious payment that raises or joins an alert.</summary>
 internal sealed record Suspicion
 {
     public required PaymentAttempted Payment { get; init; }
 
     public required Decision Decision { get; init; }
 
-    /// <summary>The ring whose alert it raises; null if it raises one of its own.</summary>
+    /// <summary>The ring campaign whose alert it raises, or null if it raises its own alert.</summary>
     public required Campaign? Campaign { get; init; }
 
-    /// <summary>What it has in common with all that are one alert: see <see cref="AlertKey"/>.</summary>
+    /// <summary>The key shared by all payments of one alert. See <see cref="AlertKey"/>.</summary>
     public required string DedupBase { get; init; }
 
-    /// <summary>What it did to the rings; null if nothing ties it.</summary>
+    /// <summary>The payment's changes to the rings, or null if it has no links.</summary>
     public required RingPlan? Ring { get; init; }
 
-    /// <summary>Trace in which it is announced; null starts none.</summary>
+    /// <summary>The trace in which the alert is published, or null for no trace.</summary>
     public required string? TraceParent { get; init; }
 
-    /// <summary>Rings whose alerts are of the same campaign; none without one.</summary>
+    /// <summary>The rings whose alerts belong to the same campaign. Empty if there is no campaign.</summary>
     public Guid[] Rings => Campaign is null ? [] : [Campaign.RingId, .. Ring!.Absorbed];
 
-    /// <summary>The alert that it raises, without its case.</summary>
+    /// <summary>Returns the alert that the payment raises, without its case.</summary>
     public FraudAlertRaised ToAlert(AlertOptions options) => new()
     {
         AlertId = PaymentIds.Alert(Decision.PaymentId),

@@ -3,12 +3,12 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Cases;
 
-/// <summary>A case: alerts that one person works on together.</summary>
+/// <summary>A group of alerts that an analyst investigates together.</summary>
 internal sealed record Case
 {
     public required Guid CaseId { get; init; }
 
-    /// <summary>Where it stands in the order of opening: the cursor.</summary>
+    /// <summary>The position in the order in which cases were opened. It is the paging cursor.</summary>
     public required long Position { get; init; }
 
     /// <summary>open, investigating, closed or merged.</summary>
@@ -17,16 +17,16 @@ internal sealed record Case
     /// <summary>confirmed_fraud, suspected, false_positive or inconclusive; null until closed.</summary>
     public required string? Outcome { get; init; }
 
-    /// <summary>The highest of its alerts.</summary>
+    /// <summary>The highest severity among the case's alerts.</summary>
     public required FraudSeverity Severity { get; init; }
 
-    /// <summary>How many; <c>GET /v1/alerts?case=</c> lists them.</summary>
+    /// <summary>The number of alerts. <c>GET /v1/alerts?case=</c> lists them.</summary>
     public required int Alerts { get; init; }
 
     /// <summary>The number of payments in its alerts.</summary>
     public required int Payments { get; init; }
 
-    /// <summary>Over all payments, in the base currency; null without alerts.</summary>
+    /// <summary>The total amount of all payments in the base currency, or null if the case has no alerts.</summary>
     public required Money? AmountAtRisk { get; init; }
 
     public required string? CustomerId { get; init; }
@@ -35,24 +35,28 @@ internal sealed record Case
 
     public required string? Assignee { get; init; }
 
-    /// <summary>Client that has it locked; null if nobody.</summary>
+    /// <summary>The client that holds the lock, or null if the case is not locked.</summary>
     public required string? LockedBy { get; init; }
 
     public required DateTimeOffset? LockedUntil { get; init; }
 
-    /// <summary>Put off until then; null if not, or if it has become more severe since.</summary>
+    /// <summary>The end of the snooze. Null if the case is not snoozed or has become more severe since.</summary>
     public required DateTimeOffset? SnoozedUntil { get; init; }
 
-    /// <summary>When it must be closed, by its severity; null if it is. A reopened case is due as it was.</summary>
+    /// <summary>
+    /// The deadline for closing the case, based on its severity. Null once it is closed. Reopening does not extend it.
+    /// </summary>
     public required DateTimeOffset? DueAt { get; init; }
 
     /// <summary>The case that this one was merged into.</summary>
     public required Guid? MergedInto { get; init; }
 
-    /// <summary>What was written when it was closed.</summary>
+    /// <summary>The note written when the case was closed.</summary>
     public required string? Note { get; init; }
 
-    /// <summary>Rises with each change; send it back as If-Match or <c>version</c> to change what you saw.</summary>
+    /// <summary>
+    /// Increases with each change. Send it as If-Match or <c>version</c> to detect concurrent changes.
+    /// </summary>
     public required int Version { get; init; }
 
     public required DateTimeOffset OpenedAt { get; init; }

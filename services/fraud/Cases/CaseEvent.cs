@@ -1,13 +1,13 @@
 namespace Ecom.Fraud.Cases;
 
-/// <summary>What happened to a case, as streams and webhooks get it.</summary>
+/// <summary>A change to a case, as delivered to streams and webhooks.</summary>
 internal sealed record CaseEvent
 {
     public required Guid CaseId { get; init; }
 
     public required int Version { get; init; }
 
-    /// <summary>opened, joined, or what was done: <see cref="CaseAction"/>.</summary>
+    /// <summary>The change: opened, joined, or one of <see cref="CaseAction"/>.</summary>
     public required string Change { get; init; }
 
     public required string State { get; init; }
@@ -16,13 +16,13 @@ internal sealed record CaseEvent
 
     public string? Assignee { get; init; }
 
-    /// <summary>The alert that opened or joined it.</summary>
+    /// <summary>The alert that opened or joined the case.</summary>
     public Guid? AlertId { get; init; }
 
-    /// <summary>The case that it was merged with.</summary>
+    /// <summary>The other case of a merge.</summary>
     public Guid? OtherCaseId { get; init; }
 
-    /// <summary>Reason, note or remark.</summary>
+    /// <summary>The reason or note given with the change.</summary>
     public string? Text { get; init; }
 
     public DateTimeOffset? Until { get; init; }

@@ -2,7 +2,7 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Cases;
 
-/// <summary>Which cases a list has; what is null does not matter.</summary>
+/// <summary>The filter for listing cases. Null properties are ignored.</summary>
 internal sealed record CaseFilter
 {
     public string? State { get; init; }
@@ -17,6 +17,6 @@ internal sealed record CaseFilter
 
     public bool? Snoozed { get; init; }
 
-    /// <summary>Whether it is late: <see cref="CaseOptions"/>.</summary>
+    /// <summary>Whether the case is past its deadline. See <see cref="CaseOptions"/>.</summary>
     public bool? Overdue { get; init; }
 }

@@ -2,7 +2,7 @@ using Ecom.Fraud.Alerts;
 
 namespace Ecom.Fraud.Cases;
 
-/// <summary>What can be done with a case.</summary>
+/// <summary>The actions that can be applied to a case.</summary>
 internal static class CaseAction
 {
     public const string Open = "opened";
@@ -16,11 +16,11 @@ internal static class CaseAction
     public const string Note = "note";
     public const string Merge = "merge";
 
-    /// <summary>What can be done with many cases at once.</summary>
+    /// <summary>The actions that are allowed in bulk requests.</summary>
     public static IReadOnlyList<string> Bulk { get; } = [Investigate, Close, Reopen, Assign, Snooze, Note];
 }
 
-/// <summary>A case that somebody opens by hand, for a customer, a device or both.</summary>
+/// <summary>A case opened manually for a customer, a device or both.</summary>
 internal sealed record CaseOpening
 {
     public required Guid CaseId { get; init; }
@@ -31,27 +31,27 @@ internal sealed record CaseOpening
 
     public string? Assignee { get; init; }
 
-    /// <summary>Why; the first note.</summary>
+    /// <summary>The reason for opening the case, stored as its first note.</summary>
     public required string Note { get; init; }
 }
 
-/// <summary>What a command makes of a case.</summary>
-/// <param name="Result">Done, or why not.</param>
-/// <param name="Next">The case afterwards; the same object if nothing changes.</param>
-/// <param name="Why">For people, if it is not done.</param>
+/// <summary>The result of applying a command to a case.</summary>
+/// <param name="Result">Whether the command was applied.</param>
+/// <param name="Next">The resulting case. It is the same instance if nothing changed.</param>
+/// <param name="Why">A readable explanation if the command was not applied.</param>
 internal sealed record CaseStep(ChangeResult Result, CaseRow Next, string? Why = null);
 
 /// <summary>
-/// The life of a case: open → investigating → closed with an outcome → reopened, with a lock that runs out.
-/// Pure: clock and storage are the caller's.
+/// The state machine of a case (open → investigating → closed with an outcome → reopened), with an expiring lock. It
+/// has no side effects: the caller provides the time and stores the result.
 /// </summary>
 internal static class CaseMachine
 {
     /// <summary>Applies a command.</summary>
-    /// <param name="row">The case as it is.</param>
-    /// <param name="command">What is wished; its fields were checked.</param>
-    /// <param name="by">Client that wishes it.</param>
-    /// <param name="now">When.</param>
+    /// <param name="row">The current case.</param>
+    /// <param name="command">The validated command.</param>
+    /// <param name="by">The client that sent the command.</param>
+    /// <param name="now">The current time.</param>
     public static CaseStep Apply(CaseRow row, CaseCommand command, string by, DateTimeOffset now)
     {
         if (row.State == CaseState.Merged)
@@ -138,21 +138,21 @@ internal static class CaseMachine
     private static CaseStep Refuse(CaseRow row, string why) => new(ChangeResult.Refused, row, why);
 }
 
-/// <summary>A wish to do something with a case.</summary>
+/// <summary>A request to change a case.</summary>
 internal sealed record CaseCommand
 {
     /// <summary>One of <see cref="CaseAction"/>.</summary>
     public required string Action { get; init; }
 
-    /// <summary>How it ended, to close.</summary>
+    /// <summary>The outcome, for the close action.</summary>
     public string? Outcome { get; init; }
 
-    /// <summary>Note or reason.</summary>
+    /// <summary>The note or reason.</summary>
     public string? Text { get; init; }
 
-    /// <summary>To assign; null is nobody.</summary>
+    /// <summary>The assignee, for the assign action. Null unassigns the case.</summary>
     public string? Assignee { get; init; }
 
-    /// <summary>End of a lock or of a snooze; null wakes.</summary>
+    /// <summary>The end of a lock or snooze. Null cancels a snooze.</summary>
     public DateTimeOffset? Until { get; init; }
 }

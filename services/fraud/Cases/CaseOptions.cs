@@ -3,26 +3,26 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Cases;
 
-/// <summary>Section <c>Fraud:Cases</c>: how soon a case must be closed, by its severity.</summary>
+/// <summary>The <c>Fraud:Cases</c> settings: the time allowed for closing a case of each severity.</summary>
 internal sealed class CaseOptions
 {
-    /// <summary>Default 3 days.</summary>
+    /// <summary>The default is 3 days.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
     public TimeSpan LowWithin { get; init; } = TimeSpan.FromDays(3);
 
-    /// <summary>Default 1 day.</summary>
+    /// <summary>The default is 1 day.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
     public TimeSpan MediumWithin { get; init; } = TimeSpan.FromDays(1);
 
-    /// <summary>Default 8 hours.</summary>
+    /// <summary>The default is 8 hours.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
     public TimeSpan HighWithin { get; init; } = TimeSpan.FromHours(8);
 
-    /// <summary>Default 2 hours.</summary>
+    /// <summary>The default is 2 hours.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
     public TimeSpan CriticalWithin { get; init; } = TimeSpan.FromHours(2);
 
-    /// <summary>How soon after its opening a case of this severity must be closed.</summary>
+    /// <summary>Returns the time allowed between opening and closing a case of the given severity.</summary>
     public TimeSpan Within(FraudSeverity severity) => severity switch
     {
         FraudSeverity.Low => LowWithin,

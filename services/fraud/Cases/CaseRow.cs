@@ -3,23 +3,22 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Cases;
 
-/// <summary>States of cases.</summary>
 internal static class CaseState
 {
     public const string Open = "open";
     public const string Investigating = "investigating";
     public const string Closed = "closed";
 
-    /// <summary>Its alerts are in another case now.</summary>
+    /// <summary>The case's alerts were moved to another case.</summary>
     public const string Merged = "merged";
 
     public static IReadOnlyList<string> All { get; } = [Open, Investigating, Closed, Merged];
 }
 
-/// <summary>A row of <c>cases</c>, with what its alerts add up to.</summary>
+/// <summary>A row of the <c>cases</c> table, with the totals of its alerts.</summary>
 internal sealed record CaseRow
 {
-    /// <summary>Goes with <c>from cases c</c> and <see cref="Alerts"/>.</summary>
+    /// <summary>The columns to select with <c>from cases c</c> and <see cref="Alerts"/>.</summary>
     public const string Columns = """
         c.case_id, c.position, c.state, c.outcome, c.customer_id, c.device_id, c.assignee, c.locked_by,
         c.locked_until, c.snoozed_until, c.snoozed_severity, c.merged_into, c.note, c.version, c.opened_at,
@@ -85,7 +84,9 @@ internal sealed record CaseRow
 
     public bool IsSnoozed(DateTimeOffset now) => SnoozedUntil > now && Severity <= (SnoozedSeverity ?? 0);
 
-    /// <summary>When it must be closed; null if it is. A case that was put off has until it wakes.</summary>
+    /// <summary>
+    /// Returns the deadline, or null if the case is no longer active. A snoozed case is not due before its snooze ends.
+    /// </summary>
     public DateTimeOffset? DueAt(CaseOptions options, DateTimeOffset now)
     {
         if (!IsActive)
@@ -132,7 +133,7 @@ internal sealed record CaseRow
     };
 }
 
-/// <summary>What somebody wrote on a case.</summary>
+/// <summary>A note on a case.</summary>
 internal sealed record CaseNote
 {
     /// <summary>The position of the note in the order of writing.</summary>

@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Counts those of the shop's own events that rules can name.</summary>
+/// <summary>Counts the shop's custom events that rules can refer to.</summary>
 [Gathered]
 internal sealed class CustomEventsRecordedConsumer(FeatureWriter writer, ImportQueue imports)
     : IConsumer<CustomEventsRecorded>

@@ -4,7 +4,7 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Forgets a customer. Idempotent: erasing again erases nothing.</summary>
+/// <summary>Erases a customer's data. Idempotent: a repeated erasure has no effect.</summary>
 internal sealed class CustomerErasedConsumer(Erasure erasure) : IConsumer<CustomerErased>
 {
     public Task Consume(ConsumeContext<CustomerErased> context) =>

@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Links a browser's payments to the customer it turned out to be, and the customer to the device.</summary>
+/// <summary>Links a browser's payments to the identified customer, and the customer to the device.</summary>
 [Gathered(InBundles = true)]
 internal sealed class CustomerIdentifiedConsumer(FeatureWriter writer, ImportQueue imports)
     : IConsumer<CustomerIdentified>

@@ -7,7 +7,7 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Remembers which customers were seen on which device and address.</summary>
+/// <summary>Records which customers were seen on which device and IP address.</summary>
 [Gathered]
 internal sealed class InteractionsRecordedConsumer(FeatureWriter writer, ImportQueue imports)
     : IConsumer<InteractionsRecorded>

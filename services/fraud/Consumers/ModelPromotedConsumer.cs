@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Takes over a promoted version, or one that was rolled back to. Idempotent: the newest wins.</summary>
+/// <summary>Adopts a model version after a promotion or rollback. Idempotent: the newest message wins.</summary>
 internal sealed class ModelPromotedConsumer(ModelStore models) : IConsumer<ModelPromoted>
 {
     public Task Consume(ConsumeContext<ModelPromoted> context) =>

@@ -5,7 +5,9 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Looks who is challenger after a training. Idempotent: training tells how it is now.</summary>
+/// <summary>
+/// Updates the challenger after a training run. Idempotent: it reads the current state from the training service.
+/// </summary>
 internal sealed class ModelTrainedConsumer(TrainingModels training, ModelStore models) : IConsumer<ModelTrained>
 {
     public async Task Consume(ConsumeContext<ModelTrained> context)

@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Remembers since when a customer orders, and from which device and address.</summary>
+/// <summary>Records when a customer first ordered, and the device and address of each order.</summary>
 [Gathered(InBundles = true)]
 internal sealed class OrderPlacedConsumer(FeatureWriter writer, ImportQueue imports) : IConsumer<OrderPlaced>
 {

@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Remembers how much of what a customer paid went back.</summary>
+/// <summary>Records how much of a customer's spending was refunded.</summary>
 [Gathered]
 internal sealed class OrderRefundedConsumer(FeatureWriter writer, ImportQueue imports) : IConsumer<OrderRefunded>
 {

@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Decides a payment. Idempotent: the payment's own row tells that it was decided.</summary>
+/// <summary>Assesses a payment. Idempotent: the payment's row shows that it already has a decision.</summary>
 [Gathered(InBundles = true)]
 internal sealed class PaymentAttemptedConsumer(FraudEngine engine, ImportQueue imports)
     : IConsumer<PaymentAttempted>

@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.Fraud.Consumers;
 
-/// <summary>Keeps a dispute as a label. Idempotent by the dispute's id; the payment may come later.</summary>
+/// <summary>Stores a dispute as a label. Idempotent by dispute id. The payment may arrive later.</summary>
 internal sealed class PaymentDisputedConsumer(LabelStore labels, ImportQueue imports) : IConsumer<PaymentDisputed>
 {
     public Task Consume(ConsumeContext<PaymentDisputed> context) => context.Message.Backfill

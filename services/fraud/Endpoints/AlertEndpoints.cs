@@ -13,7 +13,7 @@ using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>What the fraud team works on.</summary>
+/// <summary>The endpoints for listing and resolving alerts.</summary>
 internal static class AlertEndpoints
 {
     private const string What = "alert";

@@ -4,45 +4,45 @@ using Ecom.Fraud.Alerts;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>Somebody has seen it.</summary>
+/// <summary>A request to acknowledge an alert.</summary>
 /// <example>{"version": 1}</example>
 internal sealed record AcknowledgeRequest
 {
-    /// <summary>The version that was seen; null: whatever it is.</summary>
+    /// <summary>The expected version of the alert. Omit it to accept any version.</summary>
     public int? Version { get; init; }
 }
 
-/// <summary>Who works on it.</summary>
+/// <summary>A request to assign an alert.</summary>
 /// <example>{"assignee": "analyst-1", "version": 1}</example>
 internal sealed record AssignRequest
 {
-    /// <summary>1–100 characters; null for nobody.</summary>
+    /// <summary>The assignee, 1–100 characters. Null unassigns the alert.</summary>
     public string? Assignee { get; init; }
 
-    /// <summary>The version that was seen; null: whatever it is.</summary>
+    /// <summary>The expected version of the alert. Omit it to accept any version.</summary>
     public int? Version { get; init; }
 }
 
-/// <summary>How it ended.</summary>
+/// <summary>A request to close an alert with an outcome.</summary>
 /// <example>{"outcome": "false_positive", "note": "The customer confirmed the order.", "version": 1}</example>
 internal sealed record ResolveRequest
 {
-    /// <summary>confirmed_fraud, suspected, false_positive or inconclusive; required.</summary>
+    /// <summary>Required. One of confirmed_fraud, suspected, false_positive or inconclusive.</summary>
     [Required]
     public string? Outcome { get; init; }
 
     /// <summary>A comment of at most 2,000 characters.</summary>
     public string? Note { get; init; }
 
-    /// <summary>The version that was seen; null: whatever it is.</summary>
+    /// <summary>The expected version of the alert. Omit it to accept any version.</summary>
     public int? Version { get; init; }
 }
 
-/// <summary>The verdict on an alert.</summary>
+/// <summary>A request to close an alert as fraud or not fraud.</summary>
 /// <example>{"fraud": true, "note": "The cardholder did not make this payment."}</example>
 internal sealed record CloseRequest
 {
-    /// <summary>Whether it was fraud; required.</summary>
+    /// <summary>Required. Whether the alert's payments were fraudulent.</summary>
     [Required]
     public bool? Fraud { get; init; }
 
@@ -50,7 +50,7 @@ internal sealed record CloseRequest
     public string? Note { get; init; }
 }
 
-/// <summary>A part of an alert's payments.</summary>
+/// <summary>A page of an alert's payments.</summary>
 internal sealed record PaymentPage
 {
     public required IReadOnlyList<AlertPayment> Items { get; init; }
@@ -59,7 +59,7 @@ internal sealed record PaymentPage
     public required string Next { get; init; }
 }
 
-/// <summary>What happened, by whom, when.</summary>
+/// <summary>An entry in the history of an alert or case.</summary>
 internal sealed record EventResponse
 {
     /// <summary>The position in the log of all alert and case events.</summary>
@@ -68,10 +68,10 @@ internal sealed record EventResponse
     /// <summary>The kind of event, such as alert.raised.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>Version of the alert or case after it.</summary>
+    /// <summary>The version of the alert or case after the event.</summary>
     public required int Version { get; init; }
 
-    /// <summary>Client whose key made it; null if a payment did.</summary>
+    /// <summary>The API client that caused the event, or null if a payment caused it.</summary>
     public required string? By { get; init; }
 
     public required DateTimeOffset At { get; init; }

@@ -4,10 +4,10 @@ using Ecom.ServiceDefaults.Privacy;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>A body of <c>POST /v1/assess</c>, whose fields may bear the names that ingestion has for them.</summary>
+/// <summary>The parsed body of <c>POST /v1/assess</c>. Fields may also use the ingestion service's names.</summary>
 /// <remarks>
-/// A misspelt field switches rules off and nobody notices, so what is not understood is named. Of a field that comes
-/// under several names the one of this service counts.
+/// Unknown fields are reported, because a misspelt field would silently disable rules. If a field is sent under several
+/// names, this service's name takes precedence.
 /// </remarks>
 internal sealed record AssessBody
 {
@@ -18,23 +18,23 @@ internal sealed record AssessBody
 
     private static readonly SentFields _productFields = new(typeof(AssessedProduct), ("sku", "productId"));
 
-    // By what a broken page writes into one of these, all its visitors would be one person.
+    // A placeholder that a faulty page writes into one of these fields would make all its visitors one person.
     private static readonly HashSet<string> _identifying =
     [
         "paymentId", "orderId", "customerId", "anonymousId", "deviceId", "sessionId", "terminalId", "cardFingerprint",
         "billingAddress", "shippingAddress", "ip",
     ];
 
-    /// <summary>What is asked; null if a field cannot be read.</summary>
+    /// <summary>The request, or null if a field could not be parsed.</summary>
     public AssessRequest? Request { get; private init; }
 
-    /// <summary>The fields that changed nothing, as they were written.</summary>
+    /// <summary>The names of the ignored fields, as they were sent.</summary>
     public required IReadOnlyList<string> Ignored { get; init; }
 
-    /// <summary>What cannot be read, by field; empty if nothing.</summary>
+    /// <summary>The parse errors by field. Empty if there are none.</summary>
     public Dictionary<string, string[]> Problems { get; private init; } = [];
 
-    /// <summary>Reads a JSON object.</summary>
+    /// <summary>Parses a JSON object.</summary>
     public static AssessBody Of(JsonElement body, JsonSerializerOptions json)
     {
         var ignored = new List<string>();
@@ -51,7 +51,7 @@ internal sealed record AssessBody
         }
         catch (JsonException error)
         {
-            // "$.goods[0].quantity" is a matter of the goods.
+            // An error at "$.goods[0].quantity" is reported for the goods field.
             var name = error.Path?.Split('.', '[') is [_, var field, ..] ? field : "$";
             return new AssessBody
             {
@@ -78,7 +78,7 @@ internal sealed record AssessBody
     {
         try
         {
-            // The first release answered whatever stood here.
+            // The first release accepted any value here, so an invalid one is ignored, not rejected.
             if (name == "emailDomain" && value.ValueKind != JsonValueKind.Null)
             {
                 return Uri.CheckHostName(Text(value)) != UriHostNameType.Dns;
@@ -95,7 +95,7 @@ internal sealed record AssessBody
         }
         catch (InvalidOperationException)
         {
-            // Half of a surrogate pair: the reader of the request names it.
+            // An unpaired surrogate, which is reported when the request is deserialized.
             return false;
         }
     }

@@ -9,10 +9,10 @@ using Ecom.ServiceDefaults.Tables;
 namespace Ecom.Fraud.Endpoints;
 
 /// <summary>
-/// A payment to be judged. Card, address and e-mail come in clear text, and are hashed at once, or as ingestion's
-/// hashes.
+/// A payment to assess. Send the card, addresses and e-mail either in clear text, which is hashed immediately, or as
+/// the ingestion service's hashes.
 /// </summary>
-/// <remarks>Every text is cleaned as ingestion cleans it; what is blank is absent.</remarks>
+/// <remarks>Strings are normalized in the same way as in ingestion. Blank strings are treated as absent.</remarks>
 /// <example>
 /// {"paymentId": "pay-1001", "orderId": "order-1001", "customerId": "ann", "amount": 2598, "currency": "GBP",
 ///  "cardFingerprint": "fp-8c1d", "email": "ann@example.com", "ip": "203.0.113.7", "deviceId": "device-1",
@@ -20,10 +20,10 @@ namespace Ecom.Fraud.Endpoints;
 /// </example>
 internal sealed record AssessRequest
 {
-    // As ingestion's: beyond this an amount is a mistake.
+    // The same limit as in ingestion. A larger amount is assumed to be an error.
     private const long LargestAmount = 10_000_000_000_000;
 
-    /// <summary>The shop's payment id, 1–100 characters; required. The same id gets the same decision.</summary>
+    /// <summary>Required. The shop's payment id, 1–100 characters. Repeating an id returns the same decision.</summary>
     [Required]
     public string? PaymentId { get; init => field = CleanText.Clean(value); }
 
@@ -36,24 +36,29 @@ internal sealed record AssessRequest
     /// <summary>The browser's id, as sent in the <c>anonymousId</c> of events.</summary>
     public string? AnonymousId { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>Minor units of <see cref="Currency"/>, above 0; required.</summary>
+    /// <summary>
+    /// Required. The amount in minor units of <see cref="Currency"/> (such as cents), greater than 0.
+    /// </summary>
     [Required]
     public long? Amount { get; init; }
 
-    /// <summary>ISO 4217 code; required.</summary>
+    /// <summary>Required. The ISO 4217 currency code.</summary>
     [Required]
     public string? Currency { get; init => field = CleanText.Clean(value)?.ToUpperInvariant(); }
 
-    /// <summary>The amount in the shop's base currency; required if <see cref="Currency"/> is another.</summary>
+    /// <summary>
+    /// The amount in minor units of the shop's base currency. Required if <see cref="Currency"/> is a different
+    /// currency.
+    /// </summary>
     public long? BaseAmount { get; init; }
 
     /// <summary>The card's keyed hash, as 32 hexadecimal digits, in place of its number or fingerprint.</summary>
     public string? CardHash { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>The card's number, hashed at once.</summary>
+    /// <summary>The card number. It is hashed immediately.</summary>
     public string? CardNumber { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>The processor's name for the card, if its number is not known.</summary>
+    /// <summary>The payment processor's identifier for the card, if the card number is not available.</summary>
     public string? CardFingerprint { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The card network, such as visa.</summary>
@@ -79,13 +84,16 @@ internal sealed record AssessRequest
 
     public string? SessionId { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>At most 500 characters.</summary>
+    /// <summary>The e-mail address, at most 500 characters.</summary>
     public string? Email { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The e-mail address's keyed hash, as 32 hexadecimal digits, in place of <see cref="Email"/>.</summary>
     public string? EmailHash { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>Such as example.com; send it with <c>emailHash</c>, or models see a payment without e-mail.</summary>
+    /// <summary>
+    /// The e-mail domain, such as example.com. Send it with <c>emailHash</c>; otherwise models treat the payment as
+    /// having no e-mail address.
+    /// </summary>
     public string? EmailDomain { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
 
     /// <summary>The ISO 3166 code of the billing country.</summary>
@@ -94,46 +102,52 @@ internal sealed record AssessRequest
     /// <summary>The ISO 3166 code of the shipping country.</summary>
     public string? ShippingCountry { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>The address as one text of at most 500 characters; letters and digits count.</summary>
+    /// <summary>
+    /// The billing address as one string of at most 500 characters. Only letters and digits are compared.
+    /// </summary>
     public string? BillingAddress { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The billing address's keyed hash, as 32 hexadecimal digits, in place of its text.</summary>
     public string? BillingAddressHash { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>The address as one text of at most 500 characters; letters and digits count.</summary>
+    /// <summary>
+    /// The billing address as one string of at most 500 characters. Only letters and digits are compared.
+    /// </summary>
     public string? ShippingAddress { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The shipping address's keyed hash, as 32 hexadecimal digits, in place of its text.</summary>
     public string? ShippingAddressHash { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>Merchant or card terminal.</summary>
+    /// <summary>The id of the merchant or card terminal.</summary>
     public string? TerminalId { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>First six to eight digits of the card's number, if <see cref="CardNumber"/> is not sent.</summary>
+    /// <summary>The first six to eight digits of the card number, if <see cref="CardNumber"/> is not sent.</summary>
     public string? CardBin { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>credit, debit or prepaid.</summary>
+    /// <summary>The funding type of the card: credit, debit or prepaid.</summary>
     public string? CardFunding { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>The bank's check of the billing address: match, partial, mismatch, unchecked, or its letter.</summary>
+    /// <summary>
+    /// The result of the billing address check (AVS): match, partial, mismatch, unchecked, or the letter code.
+    /// </summary>
     public string? AvsResult { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>The bank's check of the card's code: match, mismatch, unchecked, or its letter.</summary>
+    /// <summary>The result of the security code check (CVC): match, mismatch, unchecked, or the letter code.</summary>
     public string? CvcResult { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>3-D Secure: authenticated, attempted, failed, unavailable, or its letter.</summary>
+    /// <summary>The 3-D Secure result: authenticated, attempted, failed, unavailable, or the letter code.</summary>
     public string? ThreeDsResult { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>What is paid for, at most 500 products.</summary>
+    /// <summary>The products being paid for, at most 500.</summary>
     public IReadOnlyList<AssessedProduct>? Goods { get; init; }
 
-    /// <summary>Whether the processor took it; null if it was not asked yet.</summary>
+    /// <summary>Whether the payment processor accepted the payment. Null if it has not been submitted yet.</summary>
     public bool? Succeeded { get; init; }
 
-    /// <summary>When; now by default, at most five minutes ahead.</summary>
+    /// <summary>The time of the attempt, at most five minutes in the future. The default is the current time.</summary>
     public DateTimeOffset? AttemptedAt { get; init; }
 
-    /// <summary>What is wrong, by field; empty if nothing.</summary>
+    /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
     public Dictionary<string, string[]> Problems(string baseCurrency, PersonalData personal, DateTimeOffset now)
     {
         var problems = new Dictionary<string, string[]>();
@@ -149,12 +163,12 @@ internal sealed record AssessRequest
         Check(
             "baseAmount",
             BaseAmount is not null || Currency == baseCurrency,
-            $"Required unless the currency is {baseCurrency}: rates are ingestion's.");
+            $"Required unless the currency is {baseCurrency}: this service has no exchange rates.");
         CheckCountriesAndHashes(problems);
         Check(
             "cardNumber",
             CardNumber is null || personal.CardNumber(CardNumber) is not null,
-            "Not a card number: it has 12 to 19 digits.");
+            "Not a card number: it must have 12 to 19 digits.");
         Check("ip", Ip is null || personal.Ip(Ip) is not null, "Not an IP address.");
         Check("email", Email is null || personal.Email(Email) is not null, "Not an e-mail address.");
         Check(
@@ -172,7 +186,7 @@ internal sealed record AssessRequest
         }
     }
 
-    /// <summary>The payment as the bus would bring it. Ask for <see cref="Problems"/> first.</summary>
+    /// <summary>Converts the request to the equivalent bus message. Call <see cref="Problems"/> first.</summary>
     public PaymentAttempted ToPayment(string baseCurrency, PersonalData personal, DateTimeOffset now)
     {
         var ip = personal.Ip(Ip);

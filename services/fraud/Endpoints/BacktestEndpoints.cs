@@ -10,7 +10,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>What a version of a rule would have done, had it been in force.</summary>
+/// <summary>The endpoint that back-tests a rule version on past payments.</summary>
 internal static class BacktestEndpoints
 {
     public static void MapBacktests(this IEndpointRouteBuilder app) =>
@@ -35,7 +35,7 @@ internal static class BacktestEndpoints
     {
         if (request.From is not { } from || request.To is not { } to || from >= to)
         {
-            return Refusals.Field("to", "Required: from and to, an earlier and a later instant.");
+            return Refusals.Field("to", "Required: from and to, with from earlier than to.");
         }
 
         if (await rules.FindAsync(code, version, cancellation) is not { } rule)
@@ -45,7 +45,7 @@ internal static class BacktestEndpoints
 
         if (rule.ToNamed().Rule.Problems(out _).Count > 0)
         {
-            return Refusals.Conflict("It uses features that no longer exist.");
+            return Refusals.Conflict("The rule uses features that no longer exist.");
         }
 
         var knownAt = request.KnownAt ?? to;
@@ -70,27 +70,27 @@ internal static class BacktestEndpoints
         : string.Create(
             CultureInfo.InvariantCulture,
             $"Nothing is known yet of {result.KnownNow.Unlabelled:N0} of the {result.Held:N0} payments that it holds "
-                + $"for: each may be a fraud or a false positive. What was paid and nobody disputes counts as genuine "
+                + $"for: each may be a fraud or a false positive. A paid, undisputed payment counts as genuine "
                 + $"after {maturity.TotalDays:0.#} days, at the earliest an hour after it was imported.");
 }
 
-/// <summary>Which time to run a rule over.</summary>
+/// <summary>The period over which to back-test a rule.</summary>
 /// <example>{"from": "2026-02-01T00:00:00Z", "to": "2026-03-01T00:00:00Z"}</example>
 internal sealed record BacktestRequest
 {
-    /// <summary>Payments tried from then on; required.</summary>
+    /// <summary>Required. The start of the period, inclusive, by the time of the payment attempt.</summary>
     [Required]
     public DateTimeOffset? From { get; init; }
 
-    /// <summary>To before then; required.</summary>
+    /// <summary>Required. The end of the period, exclusive.</summary>
     [Required]
     public DateTimeOffset? To { get; init; }
 
-    /// <summary>Labels that had arrived by then are "known then". Default: <see cref="To"/>.</summary>
+    /// <summary>Labels that had arrived by this time count as "known then". The default is <see cref="To"/>.</summary>
     public DateTimeOffset? KnownAt { get; init; }
 }
 
-/// <summary>What a version of a rule would have done.</summary>
+/// <summary>The results that a rule version would have had on past payments.</summary>
 internal sealed record BacktestResponse
 {
     /// <summary>The rule's code.</summary>
@@ -108,10 +108,10 @@ internal sealed record BacktestResponse
     /// <summary>The cut-off time for the labels that count as known then.</summary>
     public required DateTimeOffset KnownAt { get; init; }
 
-    /// <summary>False if the time has more payments than one run reads.</summary>
+    /// <summary>False if the period has more payments than one back-test reads.</summary>
     public required bool Complete { get; init; }
 
-    /// <summary>What the figures cannot say yet; null if every payment that it holds for is labelled.</summary>
+    /// <summary>A warning about missing labels, or null if every matched payment is labelled.</summary>
     public required string? Note { get; init; }
 
     public required BacktestResult Result { get; init; }

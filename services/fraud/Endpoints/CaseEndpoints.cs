@@ -14,7 +14,7 @@ using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>Cases, and what a team does with them.</summary>
+/// <summary>The endpoints for listing and working on cases.</summary>
 internal static class CaseEndpoints
 {
     private const string What = "case";
@@ -225,7 +225,7 @@ internal static class CaseEndpoints
             || others.Contains(caseId) || others.Distinct().Count() != others.Count)
         {
             return ChangeAnswers.Invalid(
-                "cases", $"Required: 1 to {MostAtOnce} different cases, without the one that they go into.");
+                "cases", $"Required: 1 to {MostAtOnce} different cases, not including the target case.");
         }
 
         if (Expected.Of(http.Request, body.Version) is not { } expected)

@@ -5,7 +5,7 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>What to do with a case; which fields count depends on the action.</summary>
+/// <summary>The arguments of a case action. Which fields apply depends on the action.</summary>
 /// <example>{"version": 2}</example>
 internal sealed record CaseRequest
 {
@@ -15,28 +15,28 @@ internal sealed record CaseRequest
     private const int MostMinutes = 480;
     private const int MostDays = 90;
 
-    /// <summary>To close: confirmed_fraud, suspected, false_positive or inconclusive.</summary>
+    /// <summary>For close: confirmed_fraud, suspected, false_positive or inconclusive.</summary>
     public string? Outcome { get; init; }
 
-    /// <summary>To write a note (required), or when closing. 1–2,000 characters.</summary>
+    /// <summary>The note, 1–2,000 characters. Required when adding a note, optional when closing.</summary>
     public string? Note { get; init; }
 
-    /// <summary>To reopen: why; required.</summary>
+    /// <summary>For reopen: the reason, which is required.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>To assign: 1–100 characters, null for nobody.</summary>
+    /// <summary>For assign: the assignee, 1–100 characters. Null unassigns the case.</summary>
     public string? Assignee { get; init; }
 
-    /// <summary>To lock: for how many minutes, 1–480; 30 by default.</summary>
+    /// <summary>For lock: the duration in minutes, 1–480. The default is 30.</summary>
     public int? Minutes { get; init; }
 
-    /// <summary>To snooze: until when, at most 90 days; null wakes.</summary>
+    /// <summary>For snooze: the end time, at most 90 days ahead. Null cancels the snooze.</summary>
     public DateTimeOffset? Until { get; init; }
 
-    /// <summary>The version that was seen; null: whatever it is.</summary>
+    /// <summary>The expected version of the case. Omit it to accept any version.</summary>
     public int? Version { get; init; }
 
-    /// <summary>The command, or what is wrong, by field.</summary>
+    /// <summary>Returns the command, or the validation errors by field.</summary>
     public (CaseCommand? Command, Dictionary<string, string[]> Problems) ToCommand(string action, DateTimeOffset now)
     {
         var problems = new Dictionary<string, string[]>();
@@ -69,7 +69,7 @@ internal sealed record CaseRequest
                 break;
             case CaseAction.Snooze:
                 Check("until", Until is null || (Until > now && Until <= now.AddDays(MostDays)),
-                    $"Must be in the future, at most {MostDays} days away; null wakes.");
+                    $"Must be in the future, at most {MostDays} days ahead, or null to end the snooze.");
                 command = command with { Until = Until };
                 break;
         }
@@ -86,38 +86,38 @@ internal sealed record CaseRequest
     }
 }
 
-/// <summary>Cases to be put into one.</summary>
+/// <summary>A request to merge other cases into a case.</summary>
 /// <example>{"cases": ["0195a8c2-7d10-7b3e-9f41-2c6d8e0a5b17"], "version": 2}</example>
 internal sealed record MergeRequest
 {
-    /// <summary>1–100 other cases; they end.</summary>
+    /// <summary>The ids of 1–100 other cases. Their state becomes merged.</summary>
     [Required]
     public IReadOnlyList<Guid>? Cases { get; init; }
 
-    /// <summary>The version that was seen; null: whatever it is.</summary>
+    /// <summary>The expected version of the case. Omit it to accept any version.</summary>
     public int? Version { get; init; }
 }
 
-/// <summary>The same for many cases.</summary>
+/// <summary>A request to apply one action to several cases.</summary>
 /// <example>
 /// {"action": "assign", "cases": [{"caseId": "0195a8c2-7d10-7b3e-9f41-2c6d8e0a5b17", "version": 2}],
 ///  "with": {"assignee": "analyst-1"}}
 /// </example>
 internal sealed record BulkRequest
 {
-    /// <summary>investigate, close, reopen, assign, snooze or note.</summary>
+    /// <summary>The action: investigate, close, reopen, assign, snooze or note.</summary>
     [Required]
     public string? Action { get; init; }
 
-    /// <summary>1–100 cases, each with the version that was seen, or null.</summary>
+    /// <summary>The 1–100 cases to change, each with an optional expected version.</summary>
     [Required]
     public IReadOnlyList<BulkCase?>? Cases { get; init; }
 
-    /// <summary>What the action takes.</summary>
+    /// <summary>The arguments of the action.</summary>
     public CaseRequest? With { get; init; }
 }
 
-/// <summary>One of many cases.</summary>
+/// <summary>A case in a bulk request.</summary>
 internal sealed record BulkCase
 {
     public Guid CaseId { get; init; }
@@ -126,45 +126,45 @@ internal sealed record BulkCase
     public int? Version { get; init; }
 }
 
-/// <summary>What became of one of many cases.</summary>
+/// <summary>The result for one case of a bulk request.</summary>
 internal sealed record BulkItem
 {
     public required Guid CaseId { get; init; }
 
-    /// <summary>done, notFound, stale, refused or locked.</summary>
+    /// <summary>One of done, notFound, stale, refused or locked.</summary>
     public required ChangeResult Result { get; init; }
 
-    /// <summary>Why not; null if done.</summary>
+    /// <summary>The reason why the action was not applied, or null if it was.</summary>
     public required string? Why { get; init; }
 
-    /// <summary>The case as it is now; null if there is none.</summary>
+    /// <summary>The current state of the case, or null if it does not exist.</summary>
     public required Case? Current { get; init; }
 }
 
-/// <summary>A case to be opened by hand.</summary>
+/// <summary>A request to open a case manually.</summary>
 /// <example>{"customerId": "ann", "note": "The customer reported orders that they did not place."}</example>
 internal sealed record OpenCaseRequest
 {
     private const int LongestId = 100;
     private const int LongestText = 2_000;
 
-    /// <summary>Makes a repeated request open one case; made by the service if absent.</summary>
+    /// <summary>An id that makes the request idempotent. By default the service generates one.</summary>
     public Guid? CaseId { get; init; }
 
-    /// <summary>Whom it is about, 1–100 characters; customer, device or both.</summary>
+    /// <summary>The customer id, 1–100 characters. Provide a customer, a device or both.</summary>
     public string? CustomerId { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>Which device, 1–100 characters.</summary>
+    /// <summary>The device id, 1–100 characters.</summary>
     public string? DeviceId { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>Who works on it, 1–100 characters; null for nobody yet.</summary>
+    /// <summary>The assignee, 1–100 characters. Null leaves the case unassigned.</summary>
     public string? Assignee { get; init; }
 
-    /// <summary>Why, 1–2,000 characters; required.</summary>
+    /// <summary>Required. The reason for opening the case, 1–2,000 characters.</summary>
     [Required]
     public string? Note { get; init; }
 
-    /// <summary>What is wrong, by field; empty if nothing.</summary>
+    /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
     public Dictionary<string, string[]> Problems()
     {
         var problems = new Dictionary<string, string[]>();
@@ -186,7 +186,7 @@ internal sealed record OpenCaseRequest
 
         if (Note is not { Length: > 0 and <= LongestText })
         {
-            problems["note"] = [$"Required: why, 1 to {LongestText} characters."];
+            problems["note"] = [$"Required: a reason of 1 to {LongestText} characters."];
         }
 
         return problems;

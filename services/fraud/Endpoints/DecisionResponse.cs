@@ -6,71 +6,78 @@ using Ecom.Fraud.Storage;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>A decision, and what it rests on.</summary>
+/// <summary>The decision on a payment and the data it is based on.</summary>
 internal sealed record DecisionResponse
 {
     public required string PaymentId { get; init; }
 
-    /// <summary>allow, review or block; the storefront acts on it.</summary>
+    /// <summary>The action that the storefront should take: allow, review or block.</summary>
     public required FraudDecision Decision { get; init; }
 
-    /// <summary>Risk in [0, 1].</summary>
+    /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
-    /// <summary>Strongest first.</summary>
+    /// <summary>The reasons for the decision, strongest first.</summary>
     public required IReadOnlyList<FraudReason> Reasons { get; init; }
 
-    /// <summary>Version of the rules that decided.</summary>
+    /// <summary>The version of the rule set that made the decision.</summary>
     public required string DecidedBy { get; init; }
 
-    /// <summary>What the model said; null if it was not asked.</summary>
+    /// <summary>The model's prediction, or null if the model was not used.</summary>
     public required ModelOpinion? Model { get; init; }
 
-    /// <summary>Version of the costs by which its score became a decision; null likewise.</summary>
+    /// <summary>
+    /// The version of the cost policy that turned the model's score into a decision. Null if the model was not used.
+    /// </summary>
     public required string? Policy { get; init; }
 
-    /// <summary>Why rules decided alone although there is a model; null if they did not.</summary>
+    /// <summary>The reason why only rules were used although there is a model. Null if there was no fallback.</summary>
     public required string? Fallback { get; init; }
 
-    /// <summary>What the challenger said, without effect; null if there was none.</summary>
+    /// <summary>
+    /// The challenger's prediction, which does not affect the decision. Null if there was no challenger.
+    /// </summary>
     public required ModelOpinion? Challenger { get; init; }
 
     public required DateTimeOffset DecidedAt { get; init; }
 
     public required DateTimeOffset AttemptedAt { get; init; }
 
-    /// <summary>The way on which the payment came first.</summary>
+    /// <summary>The channel through which the payment first arrived.</summary>
     public required Arrival Arrival { get; init; }
 
-    /// <summary>Part of a history import: it raised no alert.</summary>
+    /// <summary>Whether the payment is part of a history import. Such payments raise no alerts.</summary>
     public required bool Backfill { get; init; }
 
-    /// <summary>The alert that the payment raised or joined; null if none.</summary>
+    /// <summary>The alert that the payment raised or joined, or null if there is none.</summary>
     public required Guid? AlertId { get; init; }
 
-    /// <summary>What the rules saw: strictly earlier events, and the payment's own fields.</summary>
+    /// <summary>
+    /// The numeric features that the rules evaluated, computed from strictly earlier events and the payment's own
+    /// fields.
+    /// </summary>
     public required IReadOnlyDictionary<string, double?> Features { get; init; }
 
-    /// <summary>The texts that the rules saw; card, addresses and e-mail as keyed hashes.</summary>
+    /// <summary>The text features that the rules evaluated. The card, addresses and e-mail are keyed hashes.</summary>
     public required IReadOnlyDictionary<string, string> Texts { get; init; }
 
-    /// <summary>Which of the texts were on which lists.</summary>
+    /// <summary>The text features that were found on lists.</summary>
     public required IReadOnlyList<ListHit> Listed { get; init; }
 
-    /// <summary>The shadow rules that held, as code@version, without effect.</summary>
+    /// <summary>The shadow rules that matched, as code@version. They do not affect the decision.</summary>
     public required IReadOnlyList<string> Shadow { get; init; }
 
     public required string? TraceId { get; init; }
 
     /// <summary>
-    /// True if it was decided while what is remembered was being rebuilt after a loss: features may lack earlier
-    /// events. The rules decided on what was there.
+    /// True if the decision was made while the online state was being rebuilt after a data loss. The features may then
+    /// be missing earlier events.
     /// </summary>
     public required bool Degraded { get; init; }
 
     /// <summary>
-    /// Fields of the question that changed nothing: unknown ones, and a card that another try was decided with. Absent
-    /// where the decision is only looked up.
+    /// The request fields that had no effect: unknown fields, and values that differ from the first request for this
+    /// payment. Absent when a stored decision is looked up.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Ignored { get; init; }

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>What is remembered of a customer, card, device or address, as the next payment meets it.</summary>
+/// <summary>The endpoint that returns the current features of a customer, card, device or other entity.</summary>
 internal static class FeatureEndpoints
 {
     private const int LongestId = 200;
@@ -65,20 +65,20 @@ internal static class FeatureEndpoints
         TypedResults.ValidationProblem(new Dictionary<string, string[]> { [field] = [reason] });
 }
 
-/// <summary>What is remembered of one entity.</summary>
+/// <summary>The current features of one entity.</summary>
 internal sealed record RememberedFeatures
 {
     public required string Entity { get; init; }
 
-    /// <summary>Its id; for cards and addresses the hash, as in decisions and rings.</summary>
+    /// <summary>The entity's id. For cards and addresses it is the hash, as in decisions and rings.</summary>
     public required string Id { get; init; }
 
-    /// <summary>The instant of the read.</summary>
+    /// <summary>The time at which the features were read.</summary>
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>True while Redis lacks something: values may be too small.</summary>
+    /// <summary>True while data is missing from Redis, in which case values may be too low.</summary>
     public required bool Degraded { get; init; }
 
-    /// <summary>By name; null is missing.</summary>
+    /// <summary>The feature values by name. Null means that the value is missing.</summary>
     public required IReadOnlyDictionary<string, double?> Features { get; init; }
 }

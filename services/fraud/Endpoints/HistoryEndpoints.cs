@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>History for training, streamed.</summary>
+/// <summary>The endpoint that streams the payment history for training.</summary>
 internal static class HistoryEndpoints
 {
     public static void MapHistory(this IEndpointRouteBuilder app) =>

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>What became known of payments.</summary>
+/// <summary>The endpoints for adding and listing fraud labels.</summary>
 internal static class LabelEndpoints
 {
     private const int LargestBody = 16 * 1024;
@@ -57,7 +57,7 @@ internal static class LabelEndpoints
     }
 }
 
-/// <summary>A label that is kept.</summary>
+/// <summary>A label that has been stored.</summary>
 internal sealed record AcceptedLabel
 {
     public required Guid LabelId { get; init; }

@@ -4,30 +4,33 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>What became known of a payment, from a source that has no dispute to send.</summary>
+/// <summary>A fraud label for a payment, from a source other than a dispute.</summary>
 /// <example>{"paymentId": "pay-1001", "fraud": true, "reason": "The cardholder reported the card stolen."}</example>
 internal sealed record LabelRequest
 {
     private const int LongestReason = 500;
 
-    /// <summary>A UUID that makes the label once, however often it is sent; a new one by default.</summary>
+    /// <summary>A UUID that makes the request idempotent. By default a new one is generated.</summary>
     public Guid? LabelId { get; init; }
 
-    /// <summary>1–100 characters; required. It may come later than the label.</summary>
+    /// <summary>Required. The payment id, 1–100 characters. The payment may arrive after the label.</summary>
     [Required]
     public string? PaymentId { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>Whether it was fraud; required.</summary>
+    /// <summary>Required. Whether the payment was fraudulent.</summary>
     [Required]
     public bool? Fraud { get; init; }
 
-    /// <summary>At most 500 characters.</summary>
+    /// <summary>The reason for the label, at most 500 characters.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Since when it is known; now by default; not in the future, nor before the payment.</summary>
+    /// <summary>
+    /// The time at which the label became known. It must not be in the future or before the payment. The default is the
+    /// current time.
+    /// </summary>
     public DateTimeOffset? KnownAt { get; init; }
 
-    /// <summary>What is wrong, by field; empty if nothing.</summary>
+    /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
     public Dictionary<string, string[]> Problems(DateTimeOffset now)
     {
         var problems = new Dictionary<string, string[]>();
@@ -40,7 +43,7 @@ internal sealed record LabelRequest
         Check(
             "knownAt",
             KnownAt is not { } at || (at <= now.AddMinutes(5) && at.Year >= 2000),
-            "Must be of the year 2000 or later, and not in the future.");
+            "Must be in the year 2000 or later, and not in the future.");
         return problems;
 
         void Check(string field, bool isRight, string problem)
@@ -52,7 +55,7 @@ internal sealed record LabelRequest
         }
     }
 
-    /// <summary>The label. Ask for <see cref="Problems"/> first.</summary>
+    /// <summary>Converts the request to a label. Call <see cref="Problems"/> first.</summary>
     public NewLabel ToLabel(DateTimeOffset now) =>
         new(LabelId ?? Guid.CreateVersion7(now), PaymentId!, Fraud!.Value, "analyst", Reason, KnownAt ?? now);
 }

@@ -10,7 +10,10 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>Lists of cards, devices, addresses and so on that rules look into, or that act by themselves.</summary>
+/// <summary>
+/// The endpoints for lists of cards, devices, addresses and other values. Rules can query a list, or the list can have
+/// its own action.
+/// </summary>
 internal static class ListEndpoints
 {
     private const int LongestReason = 500;

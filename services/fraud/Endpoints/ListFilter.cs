@@ -3,7 +3,7 @@ namespace Ecom.Fraud.Endpoints;
 /// <summary>Reads the filters of lists.</summary>
 internal static class ListFilter
 {
-    /// <summary>A name of an enumeration, in any case; what is wrong goes to the problems.</summary>
+    /// <summary>Parses an enum name, ignoring case. An invalid name is added to the validation errors.</summary>
     public static T? Parse<T>(string? text, string field, Dictionary<string, string[]> problems)
         where T : struct, Enum
     {

@@ -9,7 +9,9 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>The models that serve, how far they can be trusted, and how a person takes one out of service.</summary>
+/// <summary>
+/// The endpoints for viewing the served models and their quality, and for suspending and resuming them.
+/// </summary>
 internal static class ModelEndpoints
 {
     private const int LongestReason = 2_000;
@@ -73,58 +75,62 @@ internal static class ModelEndpoints
     private static async Task<Results<NoContent, ValidationProblem, ProblemHttpResult>> ChangeAsync(
         SuspensionRequest request, Func<Task<bool>> change) =>
         string.IsNullOrWhiteSpace(request.Reason) || request.Reason.Length > LongestReason
-            ? Refusals.Field("reason", $"Say why, in at most {LongestReason} characters.")
+            ? Refusals.Field("reason", $"Required: a reason of at most {LongestReason} characters.")
             : await change()
                 ? TypedResults.NoContent()
                 : Refusals.Conflict(
                     $"Version {request.Version} is not champion, or already in that state: see GET /v1/models.");
 }
 
-/// <summary>Which version, and why.</summary>
+/// <summary>A request to suspend or resume a model version.</summary>
 /// <example>{"version": 3, "reason": "Too many reviews since the sale began."}</example>
 internal sealed record SuspensionRequest
 {
     /// <summary>The version of the champion model.</summary>
     public required int Version { get; init; }
 
-    /// <summary>Kept in the record; at most 2,000 characters.</summary>
+    /// <summary>The reason, which is stored in the audit log. At most 2,000 characters.</summary>
     [Required]
     public string? Reason { get; init; }
 }
 
-/// <summary>The models that serve, and what they are worth.</summary>
+/// <summary>The served models and their quality.</summary>
 internal sealed record ModelsResponse
 {
     public required ModelResponse? Champion { get; init; }
 
     public required ModelResponse? Challenger { get; init; }
 
-    /// <summary>What the challenger would have done since it came; null without one.</summary>
+    /// <summary>
+    /// The decisions that the challenger would have made since it was assigned. Null if there is no challenger.
+    /// </summary>
     public required ChallengeCounts? Challenge { get; init; }
 
     /// <summary>
-    /// The version that decides with the rules on the replica that answers; null if rules decide alone there. A new
-    /// champion is loaded within two seconds.
+    /// The model version in use on the responding replica, or null if that replica uses only rules. A new champion is
+    /// loaded within two seconds.
     /// </summary>
     public required int? Serving { get; init; }
 
-    /// <summary>Why rules decide alone although there is a champion; null if they do not.</summary>
+    /// <summary>
+    /// The reason why only rules are used although there is a champion. Null if there is no fallback.
+    /// </summary>
     public required string? Fallback { get; init; }
 
-    /// <summary>Version of the costs in force.</summary>
+    /// <summary>The version of the current cost policy.</summary>
     public required string Policy { get; init; }
 
-    /// <summary>The costs, and what a look must gain so that the team's budget is kept.</summary>
+    /// <summary>The cost policy, including the minimum gain that keeps reviews within the team's budget.</summary>
     public required CostPolicy Costs { get; init; }
 
-    /// <summary>Quality by labels, newest week first.</summary>
+    /// <summary>The model's quality measured against labels, newest week first.</summary>
     public required IReadOnlyList<ModelOutcomes> Outcomes { get; init; }
 
-    /// <summary>Who did what, newest first.</summary>
+    /// <summary>The audit log of model changes, newest first.</summary>
     public required IReadOnlyList<ModelChange> Changes { get; init; }
 }
 
-/// <summary>A version in its role.</summary>
+/// <summary>A model version that is the champion or the challenger.</summary>
 internal sealed record ModelResponse
 {
     /// <summary>The version of the model.</summary>
@@ -136,7 +142,7 @@ internal sealed record ModelResponse
     /// <summary>The time at which it took this role.</summary>
     public required DateTimeOffset Since { get; init; }
 
-    /// <summary>Time of the first and the last payment that it learnt from; null if it cannot be loaded.</summary>
+    /// <summary>The time of the first payment in the training data, or null if the model cannot be loaded.</summary>
     public required DateTimeOffset? LearntFrom { get; init; }
 
     /// <summary>The time of the last payment in its training data.</summary>
@@ -154,10 +160,12 @@ internal sealed record ModelResponse
 
     public required string? SuspendedBy { get; init; }
 
-    /// <summary>When a person let it decide again: the guard leaves it alone. Null if none did.</summary>
+    /// <summary>
+    /// The time at which an analyst resumed the model, after which it is not suspended automatically. Null if none did.
+    /// </summary>
     public required DateTimeOffset? TrustedAt { get; init; }
 
-    /// <summary>How the newest payments differ from what it learnt from; null until it was looked at.</summary>
+    /// <summary>How recent payments differ from the training data. Null until the first check.</summary>
     public required ModelDrift? Drift { get; init; }
 
     public static ModelResponse Of(ModelRole role, ServedModel? served) => new()

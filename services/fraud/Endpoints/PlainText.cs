@@ -5,14 +5,14 @@ using Ecom.ServiceDefaults.Http;
 namespace Ecom.Fraud.Endpoints;
 
 /// <summary>
-/// Refuses control characters in whatever is sent: PostgreSQL keeps no U+0000, and people see none of them.
+/// Rejects control characters in requests, because PostgreSQL cannot store U+0000 and the others are invisible.
 /// </summary>
-/// <remarks>Bodies may have tabs and ends of lines, as notes do; paths and queries may not.</remarks>
+/// <remarks>Bodies may contain tabs and line breaks, as notes do. Paths and query strings may not.</remarks>
 internal sealed class PlainText : JsonConverter<string>
 {
     private const string Problem = "Control characters are not allowed.";
 
-    /// <summary>Answers 400 to a path or query with a control character.</summary>
+    /// <summary>Responds with 400 if the path or query string contains a control character.</summary>
     public static Task CheckAsync(HttpContext context, RequestDelegate next)
     {
         var query = context.Request.Query.SelectMany(pair => pair.Value.Select(text => (pair.Key, Text: text)));

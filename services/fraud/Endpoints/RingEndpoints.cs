@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>Customers that are tied together.</summary>
+/// <summary>The endpoints for reading rings, which are groups of linked customers.</summary>
 internal static class RingEndpoints
 {
     private const int Smallest = 2;

@@ -13,7 +13,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>Rules: draft, try, run in the shadow, activate, roll back, retire.</summary>
+/// <summary>The endpoints to draft, validate, shadow, activate, roll back and retire rules.</summary>
 internal static class RuleEndpoints
 {
     private const int LongestNote = 2_000;
@@ -146,7 +146,7 @@ internal static class RuleEndpoints
         ConditionRequest request, ListStore lists, Shop shop, CancellationToken cancellation) => TypedResults.Ok(
         ValidationResponse.Of(await MatchedAsync(request.When, request.Expression, lists, shop, cancellation)));
 
-    // A condition of a new version must be one that payments can match.
+    // The condition of a new version must be one that payments can match.
     private static async Task<CompiledCondition> MatchedAsync(
         string? when, JsonElement? expression, ListStore lists, Shop shop, CancellationToken cancellation)
     {
@@ -193,7 +193,7 @@ internal static class RuleEndpoints
             : TypedResults.Ok(Explain(condition.Rule, facts));
     }
 
-    // Apart, since views of memory cannot live in asynchronous methods.
+    // A separate method, because ref structs cannot be used in async methods.
     private static Explanation Explain(CompiledRule rule, PaymentFacts facts) =>
         rule.Explain(RuleSchema.SlotsOf(facts).ViewFor(rule));
 

@@ -11,29 +11,29 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>A condition, in one of its two forms.</summary>
+/// <summary>A rule condition, as text or as JSON.</summary>
 /// <example>{"when": "amount >= 100000 and card_country != billing_country"}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ConditionRequest
 {
-    /// <summary>The text form; or give <see cref="Expression"/>.</summary>
+    /// <summary>The condition as text. Provide either this or <see cref="Expression"/>.</summary>
     public string? When { get; init; }
 
-    /// <summary>The JSON form; or give <see cref="When"/>.</summary>
+    /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
     public JsonElement? Expression { get; init; }
 }
 
-/// <summary>A condition that was read.</summary>
+/// <summary>The result of compiling a condition.</summary>
 internal sealed record CompiledCondition(string When, CompiledRule? Rule, IReadOnlyList<Diagnostic> Diagnostics)
 {
-    /// <summary>Reads the form that is given.</summary>
+    /// <summary>Compiles the JSON form if it is provided, and otherwise the text form.</summary>
     public static CompiledCondition Of(string? when, JsonElement? expression = null)
     {
         CompiledRule? rule;
         IReadOnlyList<Diagnostic> diagnostics;
         if (expression is not { } json)
         {
-            // What people wrote is kept as they wrote it.
+            // Keep the text exactly as its author wrote it.
             RuleSchema.LanguageOf(Measure.In(when ?? "")).TryCompile(when ?? "", out rule, out diagnostics);
             return new CompiledCondition(when ?? "", rule, diagnostics);
         }
@@ -43,21 +43,21 @@ internal sealed record CompiledCondition(string When, CompiledRule? Rule, IReadO
     }
 }
 
-/// <summary>What was found out of a condition.</summary>
+/// <summary>The result of validating a condition.</summary>
 internal sealed record ValidationResponse
 {
     public required bool Valid { get; init; }
 
-    /// <summary>What is wrong, with places.</summary>
+    /// <summary>The errors and their positions.</summary>
     public required IReadOnlyList<Diagnostic> Diagnostics { get; init; }
 
-    /// <summary>The text form, spelt in the one way; null if it is not valid.</summary>
+    /// <summary>The condition as normalized text, or null if it is invalid.</summary>
     public required string? When { get; init; }
 
-    /// <summary>The JSON form; null if it is not valid.</summary>
+    /// <summary>The condition as JSON, or null if it is invalid.</summary>
     public required JsonElement? Expression { get; init; }
 
-    /// <summary>What judging by it costs; null if it is not valid.</summary>
+    /// <summary>The cost of evaluating the condition, or null if it is invalid.</summary>
     public required RuleCost? Cost { get; init; }
 
     /// <summary>The features that the condition uses.</summary>
@@ -78,7 +78,7 @@ internal sealed record ValidationResponse
     };
 }
 
-/// <summary>The rules in force.</summary>
+/// <summary>The active rules.</summary>
 internal sealed record RulesResponse
 {
     /// <summary>An identifier of the set of active rules.</summary>
@@ -90,27 +90,27 @@ internal sealed record RulesResponse
     /// <summary>The rule weight, from 0 to 1, from which a payment is blocked.</summary>
     public required double BlockAt { get; init; }
 
-    /// <summary>Those that allow first, then the strongest.</summary>
+    /// <summary>The rules: allow rules first, then the strongest first.</summary>
     public required IReadOnlyList<NamedRule> Rules { get; init; }
 
-    /// <summary>Rules that are judged by without effect, as code@version.</summary>
+    /// <summary>The shadow rules, as code@version. They are evaluated but do not affect decisions.</summary>
     public required IReadOnlyList<string> Shadow { get; init; }
 
-    /// <summary>What rules can name.</summary>
+    /// <summary>The features that rules can use.</summary>
     public required IReadOnlyList<FeatureResponse> Features { get; init; }
 }
 
-/// <summary>Something that rules can name.</summary>
+/// <summary>A feature that rules can use.</summary>
 internal sealed record FeatureResponse
 {
     public required string Name { get; init; }
 
     public required RuleType Type { get; init; }
 
-    /// <summary>What a number counts in; null for a text.</summary>
+    /// <summary>The unit of a numeric feature. Null for a text feature.</summary>
     public required string? Unit { get; init; }
 
-    /// <summary>What it is, in a sentence.</summary>
+    /// <summary>A one-sentence description of the feature.</summary>
     public required string Description { get; init; }
 
     public static FeatureResponse Of(FeatureSlot feature, string currency)
@@ -120,19 +120,19 @@ internal sealed record FeatureResponse
     }
 }
 
-/// <summary>A version of a rule, and how it does in the shadow.</summary>
+/// <summary>A rule version and its results in shadow mode.</summary>
 internal sealed record RuleVersionResponse
 {
     public required StoredRule Rule { get; init; }
 
-    /// <summary>The JSON form of its condition; null if it names features that are gone.</summary>
+    /// <summary>The condition as JSON, or null if it uses features that no longer exist.</summary>
     public required JsonElement? Expression { get; init; }
 
-    /// <summary>What it did since it runs in the shadow; null if it never did.</summary>
+    /// <summary>The results since the version entered shadow mode, or null if it never did.</summary>
     public required ShadowCounts? Shadow { get; init; }
 }
 
-/// <summary>A draft.</summary>
+/// <summary>A request to create a draft version of a rule.</summary>
 /// <example>
 /// {"code": "large_foreign_card", "when": "amount >= 100000 and card_country != billing_country", "weight": 0.4,
 ///  "action": "Review", "text": "A large payment with a foreign card."}
@@ -140,57 +140,57 @@ internal sealed record RuleVersionResponse
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record DraftRequest
 {
-    /// <summary>The text form; or give <see cref="Expression"/>.</summary>
+    /// <summary>The condition as text. Provide either this or <see cref="Expression"/>.</summary>
     public string? When { get; init; }
 
-    /// <summary>The JSON form; or give <see cref="When"/>.</summary>
+    /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
     public JsonElement? Expression { get; init; }
 
-    /// <summary>The rule; a new name makes a new rule.</summary>
+    /// <summary>The code of the rule. A new code creates a new rule.</summary>
     [Required]
     public string? Code { get; init; }
 
-    /// <summary>How much suspicion it adds, from 0 to 1.</summary>
+    /// <summary>The rule's contribution to the risk score, from 0 to 1.</summary>
     public double Weight { get; init; }
 
-    /// <summary>What it does besides. Default: nothing, the score decides.</summary>
+    /// <summary>An additional action when the rule matches. By default there is none and the score decides.</summary>
     public RuleAction Action { get; init; }
 
-    /// <summary>One sentence for people.</summary>
+    /// <summary>A one-sentence explanation for analysts.</summary>
     [Required]
     public string? Text { get; init; }
 
-    /// <summary>Why there is this version.</summary>
+    /// <summary>The reason for creating this version.</summary>
     public string? Note { get; init; }
 }
 
-/// <summary>What to explain a condition by: a stored payment, or values.</summary>
+/// <summary>A request to explain a condition for a stored payment or for given feature values.</summary>
 /// <example>{"when": "amount >= 100000", "features": {"amount": 125000}}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ExplainRequest
 {
-    /// <summary>The text form; or give <see cref="Expression"/>.</summary>
+    /// <summary>The condition as text. Provide either this or <see cref="Expression"/>.</summary>
     public string? When { get; init; }
 
-    /// <summary>The JSON form; or give <see cref="When"/>.</summary>
+    /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
     public JsonElement? Expression { get; init; }
 
-    /// <summary>A stored rule instead of a condition, with <see cref="Version"/>.</summary>
+    /// <summary>The code of a stored rule to explain instead of a condition. Requires <see cref="Version"/>.</summary>
     public string? Code { get; init; }
 
     /// <summary>The version of the stored rule.</summary>
     public int? Version { get; init; }
 
-    /// <summary>A payment that was decided.</summary>
+    /// <summary>The id of a payment that has a decision.</summary>
     public string? PaymentId { get; init; }
 
-    /// <summary>Or numbers by name.</summary>
+    /// <summary>Numeric features by name, used instead of a payment.</summary>
     public IReadOnlyDictionary<string, double?>? Features { get; init; }
 
-    /// <summary>And texts by name.</summary>
+    /// <summary>Text features by name, used instead of a payment.</summary>
     public IReadOnlyDictionary<string, string>? Texts { get; init; }
 
-    /// <summary>The facts that are given in the request itself.</summary>
+    /// <summary>The feature values provided in the request.</summary>
     public PaymentFacts GivenFacts => new()
     {
         Vector = Features ?? new Dictionary<string, double?>(),

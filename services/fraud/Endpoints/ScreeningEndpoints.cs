@@ -56,7 +56,7 @@ internal static class ScreeningEndpoints
         var problems = body.Request?.Problems(baseCurrency, personal, now) ?? body.Problems;
         foreach (var field in strict ? body.Ignored : [])
         {
-            problems.TryAdd(field, ["Unknown."]);
+            problems.TryAdd(field, ["Unknown field."]);
         }
 
         if (problems.Count > 0)
@@ -73,7 +73,7 @@ internal static class ScreeningEndpoints
         });
     }
 
-    // A payment that comes again has its first decision, whatever it is, whoever pays and with what card.
+    // A repeated payment id gets its first decision, even if the amount, customer or card differ.
     private static IEnumerable<string> NotJudged(AssessRequest request, string? card, Decision decision)
     {
         var isOtherCard = card is not null && decision.Texts.GetValueOrDefault("card") != card;

@@ -3,14 +3,14 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>Reads JSON objects whose fields may bear other names than a type has for them.</summary>
+/// <summary>Reads JSON objects whose fields may use aliases for a type's property names.</summary>
 internal sealed class SentFields
 {
     private readonly Dictionary<string, Type> _types;
     private readonly Dictionary<string, string> _names;
 
-    /// <param name="type">The type. Case and underscores make no other name.</param>
-    /// <param name="others">Other names of fields.</param>
+    /// <param name="type">The target type. Case and underscores in field names are ignored.</param>
+    /// <param name="others">The field aliases.</param>
     public SentFields(Type type, params (string Sent, string Own)[] others)
     {
         _types = type.GetProperties().ToDictionary(
@@ -21,13 +21,15 @@ internal sealed class SentFields
             StringComparer.OrdinalIgnoreCase);
     }
 
-    /// <summary>The type of a field; null if there is none.</summary>
+    /// <summary>Returns the type of a field, or null if the field is unknown.</summary>
     public Type? TypeOf(string name) => _types.GetValueOrDefault(name);
 
-    /// <summary>What an object states, by the type's own names, which count more than others.</summary>
-    /// <param name="sent">The object.</param>
-    /// <param name="ignored">Takes the names of fields that change nothing.</param>
-    /// <param name="isNothing">Whether a value says no more than that there is none.</param>
+    /// <summary>
+    /// Returns the object's values by canonical field name. Canonical names take precedence over aliases.
+    /// </summary>
+    /// <param name="sent">The JSON object.</param>
+    /// <param name="ignored">Receives the names of ignored fields.</param>
+    /// <param name="isNothing">Returns whether a value is only a placeholder for a missing value.</param>
     public Dictionary<string, JsonElement> Read(
         JsonElement sent, Action<string> ignored, Func<string, JsonElement, bool>? isNothing = null)
     {
@@ -54,7 +56,7 @@ internal sealed class SentFields
     private bool IsOwn(string name) =>
         _names.TryGetValue(name, out var own) && string.Equals(name, own, StringComparison.OrdinalIgnoreCase);
 
-    // Shops have numbers as ids; ingestion takes them as text too.
+    // Some shops send ids as numbers. Ingestion also converts them to strings.
     private static JsonElement Value(Type type, JsonElement value) =>
         type == typeof(string) && value.ValueKind == JsonValueKind.Number
             ? JsonSerializer.SerializeToElement(CleanText.Number(value))

@@ -24,6 +24,6 @@ internal static class DecisionEndpoints
             ? TypedResults.Ok(DecisionResponse.Of(decision))
             : TypedResults.Problem(
                 title: "No decision",
-                detail: "The payment has not arrived, neither as an event nor by POST /v1/assess.",
+                detail: "The payment has not been received as an event or through POST /v1/assess.",
                 statusCode: StatusCodes.Status404NotFound);
 }

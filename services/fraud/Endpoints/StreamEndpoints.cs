@@ -8,13 +8,13 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Fraud.Endpoints;
 
-/// <summary>What happens to alerts and cases, as server-sent events.</summary>
+/// <summary>The endpoint that streams alert and case events as server-sent events.</summary>
 internal static class StreamEndpoints
 {
     private const int EventsAtOnce = 200;
     private static readonly TimeSpan _heartbeat = TimeSpan.FromSeconds(15);
 
-    // A key that was taken back must not go on reading for ever: the client comes again with its Last-Event-ID.
+    // Streams end so that a revoked key cannot read forever. The client reconnects with its Last-Event-ID.
     private static readonly TimeSpan _longest = TimeSpan.FromHours(1);
 
     public static void MapStream(this IEndpointRouteBuilder app) =>
@@ -79,7 +79,7 @@ internal static class StreamEndpoints
         }
         catch (OperationCanceledException)
         {
-            // The client went, the service stops, or the hour is over.
+            // The client disconnected, the service is stopping, or the maximum duration has passed.
         }
         finally
         {

@@ -3,11 +3,14 @@ using Ecom.Fraud.Payments;
 
 namespace Ecom.Fraud.Imports;
 
-/// <summary>Cuts an imported history into rounds that give what taking its steps one by one would give.</summary>
+/// <summary>
+/// Splits an imported history into rounds that give the same result as processing its steps one at a time.
+/// </summary>
 /// <remarks>
-/// A round counts its events and disputes first, then decides its payments together. So an event that follows a payment
-/// of its customer, device or address waits for the next round, and a payment starts a new round if it needs such an
-/// event or shares anything with an earlier payment. Not looked up are a customer's other browsers, and rings.
+/// A round first counts its events and disputes, then assesses its payments together. An event that follows a payment
+/// of the same customer, device or address is therefore deferred to the next round. A payment starts a new round if it
+/// depends on such an event or shares an entity with an earlier payment. A customer's other browsers and rings are not
+/// considered.
 /// </remarks>
 internal sealed class ImportRounds
 {
@@ -25,8 +28,10 @@ internal sealed class ImportRounds
     {
     }
 
-    /// <param name="steps">In any order of time; those of one instant keep theirs, with payments first.</param>
-    /// <param name="set">What is counted.</param>
+    /// <param name="steps">
+    /// The steps in any order. Steps with the same time keep their order, except that payments come first.
+    /// </param>
+    /// <param name="set">The features being counted.</param>
     public static IReadOnlyList<IReadOnlyList<ImportStep>> Of(IEnumerable<ImportStep> steps, FeatureSet set)
     {
         var cut = new ImportRounds();
@@ -40,7 +45,7 @@ internal sealed class ImportRounds
 
     private void Add(ImportStep step, FeatureSet set)
     {
-        // A dispute changes what most payments share, such as the e-mail domain.
+        // A dispute changes entities that most payments share, such as the e-mail domain.
         if (_round.Count + _next.Count >= MostSteps || (step.Dispute is not null && _payments.Count > 0))
         {
             EndRound();
@@ -48,7 +53,7 @@ internal sealed class ImportRounds
 
         if (step.Payment is { } pending)
         {
-            // A customer's state includes that of their browser.
+            // A customer's state includes the state of their browser.
             EntityKey[] own = pending.Event.Anonymous is { } browser
                 ? [.. PaymentVector.LockedOf(pending.Event), new EntityKey(EntityKind.Visitor, browser)]
                 : [.. PaymentVector.LockedOf(pending.Event)];

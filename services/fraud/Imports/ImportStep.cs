@@ -7,9 +7,9 @@ using Ecom.Fraud.Storage;
 
 namespace Ecom.Fraud.Imports;
 
-/// <summary>What happened at one instant of an imported history: a payment, a dispute, or events to count.</summary>
-/// <param name="Message">What brought it.</param>
-/// <param name="AtMs">When it happened, milliseconds since 1970.</param>
+/// <summary>One step of an imported history: a payment, a dispute, or events to count.</summary>
+/// <param name="Message">The message that contains the step.</param>
+/// <param name="AtMs">The event time in Unix milliseconds.</param>
 internal sealed record ImportStep(ImportedMessage Message, long AtMs)
 {
     public PendingPayment? Payment { get; private init; }
@@ -18,13 +18,13 @@ internal sealed record ImportStep(ImportedMessage Message, long AtMs)
 
     public IReadOnlyList<ShopEvent> Events { get; private init; } = [];
 
-    /// <summary>Whether it only says where a customer was seen, which changes nothing when it is repeated.</summary>
+    /// <summary>Whether the step only records where a customer was seen, which is idempotent.</summary>
     public bool IsSighting { get; private init; }
 
-    /// <summary>The steps of a message; none if it changes nothing.</summary>
+    /// <summary>Returns the steps of a message, or none if the message affects no features.</summary>
     /// <param name="message">The message.</param>
-    /// <param name="content">Its contract message.</param>
-    /// <param name="set">What is counted.</param>
+    /// <param name="content">The deserialized message body.</param>
+    /// <param name="set">The features being counted.</param>
     public static IEnumerable<ImportStep> Of(ImportedMessage message, object content, FeatureSet set)
     {
         return content switch
@@ -39,12 +39,13 @@ internal sealed record ImportStep(ImportedMessage Message, long AtMs)
             OrderPlaced order => Whole(ShopEvents.From(order)),
             OrderRefunded refund => Whole(ShopEvents.From(refund)),
             CustomerIdentified identified => Whole(ShopEvents.From(identified)),
-            _ => throw new ArgumentException($"Fraud takes no {message.Type}.", nameof(content)),
+            _ => throw new ArgumentException($"Unsupported message type {message.Type}.", nameof(content)),
         };
 
         bool Counts(ShopEvent shopEvent) => FeatureWriter.IsOfSomebody(shopEvent) && set.Touched(shopEvent).Any();
 
-        // An id counts once, so its events stay together; at the last one's time, so that no payment sees its future.
+        // Events are deduplicated by message id, so they form one step. It has the last event's time, so that no
+        // payment sees future events.
         ImportStep[] Whole(IReadOnlyList<ShopEvent> events) =>
             events.Any(Counts) ? [new(message, events.Max(one => one.AtMs)) { Events = events }] : [];
     }

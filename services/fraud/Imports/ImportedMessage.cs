@@ -3,30 +3,30 @@ using Ecom.ServiceDefaults.Messaging;
 
 namespace Ecom.Fraud.Imports;
 
-/// <summary>A message of an imported history, as it waits for its turn.</summary>
+/// <summary>A queued message of an imported history.</summary>
 internal sealed record ImportedMessage
 {
-    /// <summary>Order of arrival; 0 before it is stored.</summary>
+    /// <summary>The position in the order of arrival, or 0 before the message is stored.</summary>
     public long Position { get; init; }
 
-    /// <summary>Time of its earliest event that is not taken in yet, milliseconds since 1970.</summary>
+    /// <summary>The time of the earliest unprocessed event, in Unix milliseconds.</summary>
     public long AtMs { get; init; }
 
-    /// <summary>The id that it counts under.</summary>
+    /// <summary>The id used for deduplication.</summary>
     public required Guid MessageId { get; init; }
 
-    /// <summary>The queue that it came from.</summary>
+    /// <summary>The queue that delivered the message.</summary>
     public required string Queue { get; init; }
 
-    /// <summary>Full name of the contract.</summary>
+    /// <summary>The full name of the message type.</summary>
     public required string Type { get; init; }
 
     /// <summary>The message as UTF-8 JSON.</summary>
     public required byte[] Body { get; init; }
 
-    /// <summary>The contract that <see cref="Type"/> names.</summary>
+    /// <summary>The message type that <see cref="Type"/> names.</summary>
     public Type Contract => typeof(PaymentAttempted).Assembly.GetType(Type, throwOnError: true)!;
 
-    /// <summary>The contract message.</summary>
+    /// <summary>Deserializes the message body.</summary>
     public object Read() => Outbox.Deserialize(Body, Contract);
 }

@@ -9,18 +9,21 @@ using RabbitMQ.Client.Exceptions;
 namespace Ecom.Fraud.Jobs;
 
 /// <summary>
-/// Hands what happens to alerts to the fraud team's exchange: one replica at a time, in the order of commits, each
-/// until the broker confirmed it. A crash between confirmation and mark publishes again, under the same message id.
+/// Publishes alert events to the fraud team's exchange in commit order, from one replica at a time, and waits for the
+/// broker to confirm each one. After a crash between the confirmation and marking the event as published, the event is
+/// published again with the same message id.
 /// </summary>
 internal sealed partial class AlertRelay(EventLog events, Broker broker, Leases leases, ILogger<AlertRelay> logger)
     : LeasedJob("alert-relay", TimeSpan.FromSeconds(1), leases, logger)
 {
     public const string Exchange = "fraud.alerts";
 
-    /// <summary>Holds the alerts until a team comes: an exchange without a queue would drop them.</summary>
+    /// <summary>
+    /// The queue that retains alerts until a consumer connects. An exchange without a queue would drop them.
+    /// </summary>
     public const string Queue = "fraud-alerts";
 
-    /// <summary>Where the broker puts what the team rejected, or gave back too often.</summary>
+    /// <summary>The dead-letter queue for messages that the consumer rejected or requeued too often.</summary>
     public const string DeadQueue = "fraud-alerts-dead";
 
     private const int EventsAtOnce = 100;
@@ -33,7 +36,7 @@ internal sealed partial class AlertRelay(EventLog events, Broker broker, Leases 
         await events.ListenAsync(() => RelayAsync(channel, cancellation), cancellation);
     }
 
-    /// <returns>Whether more may be waiting.</returns>
+    /// <returns>Whether more events may be waiting.</returns>
     private async Task<bool> RelayAsync(IChannel channel, CancellationToken cancellation)
     {
         var waiting = await events.ListUnpublishedAsync(EventsAtOnce, cancellation);
@@ -81,7 +84,7 @@ internal sealed partial class AlertRelay(EventLog events, Broker broker, Leases 
         await binding.QueueBindAsync(Queue, Exchange, "alert.#", cancellationToken: cancellation);
     }
 
-    // Mandatory: an alert that no queue took fails here and is tried again, once the queue is declared.
+    // The publish is mandatory: an unroutable alert fails here and is retried after the queue is declared.
     private static async Task PublishAsync(IChannel channel, LoggedEvent one, CancellationToken cancellation)
     {
         var properties = new BasicProperties
@@ -113,7 +116,7 @@ internal sealed partial class AlertRelay(EventLog events, Broker broker, Leases 
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Queue {Queue} is of an earlier version: what is rejected there is dropped. "
+        Message = "Queue {Queue} was created by an earlier version and drops rejected messages. "
             + "Empty and delete it: it is then created again with {DeadQueue} as its dead-letter queue")]
     private partial void LogOldQueue(string queue, string deadQueue);
 }

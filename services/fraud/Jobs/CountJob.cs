@@ -4,8 +4,8 @@ using Ecom.ServiceDefaults.Jobs;
 namespace Ecom.Fraud.Jobs;
 
 /// <summary>
-/// Counts payments whose service died, or whose Redis was down, between the decision and its count: without waiting for
-/// the payment's next arrival. Forgets what was counted long ago.
+/// Adds payments to the online state if a crash or a Redis outage interrupted them between the decision and the count,
+/// without waiting for a redelivery. Also prunes old records of counted changes.
 /// </summary>
 internal sealed class CountJob(
     PaymentLedger ledger,
@@ -18,7 +18,7 @@ internal sealed class CountJob(
 {
     private const int PaymentsAtOnce = 200;
 
-    // Younger ones are most likely being counted just now.
+    // More recent payments are probably still being counted.
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(5);
 
     protected override async Task RunAsync(CancellationToken cancellation)

@@ -4,14 +4,16 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Fraud.Jobs;
 
-/// <summary>Looks for new events on behalf of all streams, so that each asks only when there is something.</summary>
+/// <summary>
+/// Polls for new events on behalf of all streams, so that each stream queries only when there are some.
+/// </summary>
 internal sealed class EventFeed(EventLog events, StreamSlots slots, ILogger<EventFeed> logger)
     : Follower("the events of alerts", TimeSpan.FromMilliseconds(250), logger)
 {
     private long _last = -1;
     private TaskCompletionSource _moved = NewSource();
 
-    /// <summary>Ends when there are new events. Take it before reading what is there.</summary>
+    /// <summary>A task that completes when there are new events. Get it before reading the existing events.</summary>
     public Task Moved => Volatile.Read(ref _moved).Task;
 
     protected override async Task FollowAsync(CancellationToken cancellation)

@@ -12,10 +12,10 @@ using StackExchange.Redis;
 namespace Ecom.Fraud.Jobs;
 
 /// <summary>
-/// Takes an imported history in by the time of its events: each payment is judged by its past, not its future, as a
-/// live one is, and models learn from that.
+/// Processes an imported history in event-time order. Like a live payment, each imported payment is assessed only on
+/// earlier events, so models can be trained on the results.
 /// </summary>
-/// <remarks>After a failure it repeats its page; what was decided or counted stays as it is.</remarks>
+/// <remarks>After a failure the page is processed again. Existing decisions and counts are not changed.</remarks>
 internal sealed class ImportJob(
     ImportQueue queue,
     FeatureSet set,
@@ -30,7 +30,7 @@ internal sealed class ImportJob(
 {
     private const int MessagesAtOnce = 1_000;
 
-    // Models don't learn from what is decided meanwhile, and a history can wait.
+    // Imports pause while the online state is lost, because models are not trained on degraded decisions.
     private bool IsLost => generations.Active.IsLost;
 
     protected override async Task RunAsync(CancellationToken cancellation)
@@ -52,7 +52,7 @@ internal sealed class ImportJob(
         }
     }
 
-    // The history waits for a server that is away or slow; a message that fails by itself must not stop it.
+    // An unavailable or slow server pauses the import, but a message that fails on its own must not stop it.
     private static bool IsOutage(Exception error) => error switch
     {
         RedisServerException => error.Message.Split(' ')[0] is not ("ERR" or "WRONGTYPE"),

@@ -3,9 +3,10 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Fraud.Jobs;
 
-/// <summary>Brings labels into the online state, as soon as their payments are known.</summary>
+/// <summary>Adds labels to the online state as soon as their payments have arrived.</summary>
 /// <remarks>
-/// Those whose payments did not come within a minute or two are looked at once a minute only: they may wait for ever.
+/// Labels whose payments have not arrived within a minute or two are checked only once a minute, because the payments
+/// may never arrive.
 /// </remarks>
 internal sealed class LabelJob(LabelState labels, Leases leases, TimeProvider clock, ILogger<LabelJob> logger)
     : LeasedJob("labels", TimeSpan.FromSeconds(1), leases, logger)

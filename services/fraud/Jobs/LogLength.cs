@@ -2,11 +2,13 @@ using System.Text.Json;
 
 namespace Ecom.Fraud.Jobs;
 
-/// <summary>How many events a rebuild has to read from ingestion's log.</summary>
-/// <param name="http">Has the address of ingestion.</param>
+/// <summary>Estimates how many events a rebuild has to read from the ingestion log.</summary>
+/// <param name="http">The client for the ingestion service.</param>
 internal sealed class LogLength(HttpClient http)
 {
-    /// <summary>All that was ever accepted, which costs no counting: too many once old days were dropped.</summary>
+    /// <summary>
+    /// Returns the number of events ever accepted. It is cheap to read, but too high once old days have been dropped.
+    /// </summary>
     public async Task<long> EstimateAsync(CancellationToken cancellation) =>
         (await http.GetFromJsonAsync<JsonElement>("v1/summary", cancellation)).GetProperty("accepted").GetInt64();
 }

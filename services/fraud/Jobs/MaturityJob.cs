@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Fraud.Jobs;
 
-/// <summary>Labels payments as genuine that are old enough and that nobody disputed.</summary>
+/// <summary>Labels undisputed payments as genuine once they are old enough.</summary>
 internal sealed class MaturityJob(
     LabelStore labels, IOptions<FraudOptions> options, Leases leases, ILogger<MaturityJob> logger)
     : LeasedJob("label maturity", TimeSpan.FromMinutes(1), leases, logger)

@@ -7,8 +7,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Fraud.Jobs;
 
 /// <summary>
-/// Watches the champion: raises an alarm when its scores shift, suspends it for broken inputs or bad outcomes, keeps
-/// the reviews of a day within the team's budget, and measures scores against labels.
+/// Monitors the champion. It raises an alarm when scores drift, suspends the model on broken inputs or bad outcomes,
+/// keeps daily reviews within the team's budget, and measures scores against labels.
 /// </summary>
 internal sealed partial class ModelJob(
     ModelStore models,
@@ -24,17 +24,17 @@ internal sealed partial class ModelJob(
 {
     private const int MostScored = 200_000;
 
-    // A change of the price below this share is no change: each one is a policy that is kept.
+    // Smaller relative price changes are ignored, because each change stores a new policy.
     private const double LeastChange = 0.05;
 
     private static readonly TimeSpan _least = TimeSpan.FromHours(1);
 
-    // It reads many payments, and the budget is a day's.
+    // Pricing reads many payments and the budget is daily, so it runs infrequently.
     private static readonly TimeSpan _betweenPrices = TimeSpan.FromMinutes(10);
 
     private readonly DriftSample _sample = new(recent.ReadVectorsAsync);
 
-    // A week that holds nothing to measure is not looked at again the same day.
+    // A week with nothing to measure is not checked again on the same day.
     private DateTime _measured;
 
     private DateTimeOffset _priced;
@@ -83,7 +83,7 @@ internal sealed partial class ModelJob(
         }
     }
 
-    // What rules send, and what the model refuses, is looked at as well: the model's looks are what is left.
+    // Payments flagged by rules or blocked by the model also use the review budget. Model reviews get the remainder.
     private async Task PriceAsync(ModelRole champion, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
@@ -119,12 +119,12 @@ internal sealed partial class ModelJob(
     [LoggerMessage(Level = LogLevel.Error, Message = "The model's scores have shifted, possibly by an attack: {Alarm}")]
     private partial void LogAlarm(string alarm);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The model is suspended, rules decide alone: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "The model is suspended and only rules are used: {Reason}")]
     private partial void LogSuspended(string reason);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Version {Version} of the model decides again")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Version {Version} of the model has been resumed")]
     private partial void LogResumed(int version);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "A review must now gain {Price}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "The minimum expected gain of a review is now {Price}")]
     private partial void LogPriced(double price);
 }

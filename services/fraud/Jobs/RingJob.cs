@@ -3,7 +3,9 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Fraud.Jobs;
 
-/// <summary>Lets go of ties that nobody used for long: rings fall apart, and those that nobody touched end.</summary>
+/// <summary>
+/// Expires links that have been unused for a long time, which splits rings and removes inactive ones.
+/// </summary>
 internal sealed class RingJob(RingExpiry rings, Leases leases, ILogger<RingJob> logger)
     : LeasedJob("rings", TimeSpan.FromHours(1), leases, logger)
 {

@@ -14,8 +14,8 @@ using Ecom.ServiceDefaults.Storage;
 namespace Ecom.Fraud.Jobs;
 
 /// <summary>
-/// Fills a building generation: payments from the decisions made on them, orders, identifications and behaviour from
-/// ingestion's log. After a crash of Redis only what was counted since its position is counted again.
+/// Fills a new generation with payments from the stored decisions, and with orders, identifications and interactions
+/// from the ingestion log. After a Redis crash, only the changes since the last checkpoint are replayed.
 /// </summary>
 internal sealed class StateRebuild(
     Generations generations,
@@ -39,7 +39,7 @@ internal sealed class StateRebuild(
     protected override async Task<long?> CompleteAsync(
         Generation lost, string epoch, CancellationToken cancellation)
     {
-        // Whoever counted in the life before has noted it by then, or left a payment to the count job.
+        // By then, writers of the previous epoch have recorded their changes or left their payments to the count job.
         await generation.AwaitWritersAsync(cancellation);
         return await checkpoints.BeginRepairAsync(lost, epoch, cancellation) is { } position
             ? await recent.RepeatAsync(online.InGeneration(lost.Number), position, cancellation)
@@ -49,7 +49,7 @@ internal sealed class StateRebuild(
     protected override async Task<long?> FillAsync(
         Generation building, Func<RebuildProgress, Task<bool>> progress, CancellationToken cancellation)
     {
-        // Made only when needed: without a rebuild the address of ingestion need not be known.
+        // Resolved on demand, so that the ingestion address is required only for a rebuild.
         var events = await services.GetRequiredService<LogLength>().EstimateAsync(cancellation);
         await generation.AwaitWritersAsync(cancellation);
         var payments = await ledger.CountAsync(cancellation);
@@ -106,7 +106,7 @@ internal sealed class StateRebuild(
         }
     }
 
-    // Most of the log adds nothing here, and parsing it would take most of the time.
+    // Most of the log is irrelevant here, and parsing it would dominate the rebuild time.
     private static string QueryOf(FeatureSet set)
     {
         string[] kinds =
@@ -118,7 +118,7 @@ internal sealed class StateRebuild(
             + $"&customEvents={set.Events.Contains(ShopEventKind.CustomEvent)}";
     }
 
-    // Under the ids that the consumers count with.
+    // Uses the same deduplication ids as the consumers.
     private static ReceivedMessage Read(LogMessage message)
     {
         switch (message.Name)
@@ -141,34 +141,37 @@ internal sealed class StateRebuild(
         }
     }
 
-    // Some payments or a page of the log, and the place after them.
+    // A batch of payments or a page of the log, with the position after it.
     private sealed record Step(RebuildPlace Reached, string[] PaymentIds, LogPage? Page);
 }
 
-/// <summary>How far a rebuild has come in its two sources.</summary>
+/// <summary>The progress of a rebuild through its two sources: payments and the ingestion log.</summary>
 internal sealed record RebuildPlace
 {
-    /// <summary>The last payment that was read; null when there are no more.</summary>
+    /// <summary>The last payment that was read, or null when there are no more.</summary>
     public PaymentKey? Payment { get; init; } = PaymentKey.Start;
 
-    /// <summary>Payments read.</summary>
+    /// <summary>The number of payments read.</summary>
     public long Payments { get; init; }
 
-    /// <summary>The place in ingestion's log; null at its start.</summary>
+    /// <summary>The cursor in the ingestion log, or null at the start.</summary>
     public string? Cursor { get; init; }
 
-    /// <summary>Events of the log read.</summary>
+    /// <summary>The number of log events read.</summary>
     public long Events { get; init; }
 
-    /// <summary>Reads a stored place. One of an earlier release means the start: nothing counts twice.</summary>
+    /// <summary>
+    /// Parses a stored position. One written by an earlier release restarts from the beginning, which counts nothing
+    /// twice.
+    /// </summary>
     public static RebuildPlace Parse(string? stored) =>
         stored is ['{', ..] ? JsonSerializer.Deserialize<RebuildPlace>(stored)! : new RebuildPlace();
 
     public string Encode() => JsonSerializer.Serialize(this);
 
     /// <summary>
-    /// Whether a smaller share of the payments was read than of the log. A payment costs many times as much as an
-    /// event, so the pace tells the time left only if both advance together.
+    /// Returns whether the share of payments read lags behind the share of the log. A payment costs much more than an
+    /// event, so the remaining time can be estimated only if both advance together.
     /// </summary>
     public bool PaymentsLag(long allPayments, long allEvents) =>
         (double)Payments * allEvents <= (double)Events * allPayments;

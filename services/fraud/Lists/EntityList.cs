@@ -2,47 +2,49 @@ using Ecom.Fraud.Rules;
 
 namespace Ecom.Fraud.Lists;
 
-/// <summary>A list of values of one kind, which rules look into by <c>in list("name")</c>.</summary>
+/// <summary>A list of values of one kind, which rules query with <c>in list("name")</c>.</summary>
 internal sealed record EntityList
 {
     public required string Name { get; init; }
 
-    /// <summary>The kind of its values: a name of <c>PaymentFacts.TextNames</c>.</summary>
+    /// <summary>The kind of value on the list: the name of a text feature, such as card, device or email.</summary>
     public required string Entity { get; init; }
 
-    /// <summary>What it does by itself to a payment with a value of it: allow, block, review; null: nothing.</summary>
+    /// <summary>
+    /// The action applied to a payment with a listed value: allow, block or review. Null if only rules use the list.
+    /// </summary>
     public required RuleAction? Action { get; init; }
 
     public required string Description { get; init; }
 
-    /// <summary>Client of the key that made it.</summary>
+    /// <summary>The API client that created the list.</summary>
     public required string Author { get; init; }
 
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>Entries that have not expired.</summary>
+    /// <summary>The number of entries that have not expired.</summary>
     public required long Entries { get; init; }
 }
 
 /// <summary>A value on a list.</summary>
 internal sealed record ListEntry
 {
-    /// <summary>Its id.</summary>
+    /// <summary>The id of the entry.</summary>
     public required long Position { get; init; }
 
     public required string List { get; init; }
 
-    /// <summary>The value; of cards, addresses and e-mails ingestion's keyed hash.</summary>
+    /// <summary>The value. Cards, addresses and e-mail addresses are stored as keyed hashes.</summary>
     public required string Value { get; init; }
 
-    /// <summary>Why it is there.</summary>
+    /// <summary>The reason for listing the value.</summary>
     public required string Reason { get; init; }
 
-    /// <summary>Client of the key that added it.</summary>
+    /// <summary>The API client that added the entry.</summary>
     public required string Author { get; init; }
 
     public required DateTimeOffset AddedAt { get; init; }
 
-    /// <summary>From when on it counts no more; null: never.</summary>
+    /// <summary>The time at which the entry expires, or null if it never does.</summary>
     public required DateTimeOffset? ExpiresAt { get; init; }
 }

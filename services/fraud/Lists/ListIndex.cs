@@ -4,7 +4,7 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Fraud.Lists;
 
-/// <summary>Which lists hold a value, in memory. It cannot be changed.</summary>
+/// <summary>An immutable in-memory index of the lists that contain each value.</summary>
 internal sealed class ListIndex
 {
     private const int FewestDigits = 6;
@@ -21,7 +21,9 @@ internal sealed class ListIndex
                 .OrderBy(holding => holding.List, StringComparer.Ordinal).ToArray(),
             StringComparer.Ordinal));
 
-    /// <summary>The lists that hold texts of a payment at an instant, in the order of names.</summary>
+    /// <summary>
+    /// Returns the unexpired list entries that match a payment's text features, ordered by list name.
+    /// </summary>
     public IReadOnlyList<ListHit> HitsOf(IReadOnlyDictionary<string, string> texts, DateTimeOffset now)
     {
         if (_byValue.Count == 0)
@@ -49,7 +51,7 @@ internal sealed class ListIndex
         ];
     }
 
-    // Six digits on a list stand for all cards that begin with them, also those of which more digits are known.
+    // A listed BIN matches by prefix: six digits also match a card of which more digits are known.
     private IEnumerable<Holding> FindAll(string name, string text) => name != "card_bin"
         ? _byValue.GetValueOrDefault(text, [])
         : Enumerable.Range(FewestDigits, Math.Max(0, text.Length - FewestDigits + 1))
@@ -58,19 +60,21 @@ internal sealed class ListIndex
     private readonly record struct Holding(string List, DateTimeOffset? ExpiresAt);
 }
 
-/// <summary>A value on a list, as much of it as judging needs.</summary>
+/// <summary>The parts of a list entry that are needed to evaluate rules.</summary>
 internal sealed record ListedValue
 {
     public required string List { get; init; }
 
-    /// <summary>The kind of the list's values.</summary>
+    /// <summary>The kind of value on the list.</summary>
     public required string Entity { get; init; }
 
     public required string Value { get; init; }
 
     public required DateTimeOffset? ExpiresAt { get; init; }
 
-    /// <summary>The value as payments carry it: entries of older releases are kept as somebody wrote them.</summary>
+    /// <summary>
+    /// The value in the form that payments use. Entries from older releases are stored without normalization.
+    /// </summary>
     public string Carried =>
         CleanText.Clean(Value) is { } clean && ListedText.Plain(Entity, clean) is { } plain ? plain : Value;
 }

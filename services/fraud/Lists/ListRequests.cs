@@ -6,7 +6,7 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Fraud.Lists;
 
-/// <summary>A new list.</summary>
+/// <summary>A request to create a list.</summary>
 /// <example>
 /// {"name": "blocked_devices", "entity": "device", "action": "Block", "description": "Devices used for fraud."}
 /// </example>
@@ -19,18 +19,18 @@ internal sealed record ListRequest
     [Required]
     public string? Name { get; init; }
 
-    /// <summary>The kind of its values: a text that rules can name.</summary>
+    /// <summary>The kind of value on the list: the name of a text feature, such as card, device or email.</summary>
     [Required]
     public string? Entity { get; init; }
 
-    /// <summary>What it does by itself to a payment of its entity; null: only rules look into it.</summary>
+    /// <summary>The action applied to a payment with a listed value. Null if only rules use the list.</summary>
     public RuleAction? Action { get; init; }
 
     /// <summary>The purpose of the list, in at most 500 characters.</summary>
     [Required]
     public string? Description { get; init; }
 
-    /// <summary>What is wrong, by field; empty if nothing.</summary>
+    /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
     public Dictionary<string, string[]> Problems()
     {
         var problems = new Dictionary<string, string[]>();
@@ -59,23 +59,23 @@ internal sealed record ListRequest
     }
 }
 
-/// <summary>A value for a list.</summary>
+/// <summary>A request to add a value to a list.</summary>
 /// <example>{"value": "device-1", "reason": "Used for card testing."}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ListEntryRequest
 {
     /// <summary>
-    /// The value in clear text; cards (fingerprint or number), addresses and e-mails are hashed at once.
+    /// The value in clear text. Cards (fingerprint or number), addresses and e-mail addresses are hashed immediately.
     /// </summary>
     public string? Value { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>Or ingestion's keyed hash of it.</summary>
+    /// <summary>The ingestion service's keyed hash of the value, sent instead of the value.</summary>
     public string? Hash { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>Why it is on the list.</summary>
+    /// <summary>The reason for listing the value.</summary>
     [Required]
     public string? Reason { get; init; }
 
-    /// <summary>From when on it counts no more; null: never.</summary>
+    /// <summary>The time at which the entry expires, or null if it never does.</summary>
     public DateTimeOffset? ExpiresAt { get; init; }
 }

@@ -4,14 +4,14 @@ using Ecom.ServiceDefaults.Tables;
 
 namespace Ecom.Fraud.Lists;
 
-/// <summary>What is stored of a value for a list: as payments carry it, personal ones hashed.</summary>
+/// <summary>Converts list values to the form that payments use: normalized, with personal data hashed.</summary>
 internal static class ListedText
 {
     private const int LongestValue = 255;
     private static readonly string[] _hashed =
         ["card", "ip", "ip_network", "email", "billing_address", "shipping_address"];
 
-    /// <returns>Null if it is no value of the kind.</returns>
+    /// <returns>Null if the value is not valid for the entity.</returns>
     public static string? Of(string entity, ListEntryRequest request, PersonalData personal)
     {
         if (request.Hash is { } hash)
@@ -30,14 +30,14 @@ internal static class ListedText
         };
     }
 
-    /// <summary>Whether a text has the form of ingestion's keyed hashes.</summary>
+    /// <summary>Returns whether a string has the format of the ingestion service's keyed hashes.</summary>
     public static bool IsHash(string text) => text.Length == 32 && text.All(char.IsAsciiHexDigitLower);
 
-    /// <summary>Whether payments carry a keyed hash instead of the text.</summary>
+    /// <summary>Returns whether payments contain a keyed hash of the entity instead of clear text.</summary>
     public static bool IsHashed(string entity) => _hashed.Contains(entity);
 
-    /// <summary>A value that is kept in clear text, spelt as payments carry it.</summary>
-    /// <returns>Null if it is no value of the kind.</returns>
+    /// <summary>Normalizes a clear-text value to the form that payments use.</summary>
+    /// <returns>Null if the value is not valid for the entity.</returns>
     public static string? Plain(string entity, string value) => entity switch
     {
         "email_domain" => DomainOf(value.ToLowerInvariant()),
@@ -52,17 +52,17 @@ internal static class ListedText
         _ => value,
     };
 
-    /// <summary>What a value of a kind must be.</summary>
+    /// <summary>Returns the validation message for an invalid value of the entity.</summary>
     public static string Wanted(string entity) => entity switch
     {
-        "card" => "Required: a whole card number, a processor's fingerprint, or ingestion's hash. The first digits "
+        "card" => "Required: a full card number, a processor's fingerprint, or ingestion's hash. The first digits "
             + "alone match no card.",
-        "email_domain" => "Required: a whole domain, such as example.com; subdomains need their own entries.",
+        "email_domain" => "Required: a full domain, such as example.com; subdomains need their own entries.",
         "currency" => "Required: an ISO 4217 code, such as GBP.",
         "ip" => "Required: an IP address, or ingestion's hash.",
         "ip_network" => "Required: an IP address or its network, such as 198.51.100.0/24 (IPv6: /48), or ingestion's "
             + "hash. A larger network needs an entry for each of these.",
-        "billing_address" or "shipping_address" => "Required: an address as one text, or ingestion's hash.",
+        "billing_address" or "shipping_address" => "Required: an address as one string, or ingestion's hash.",
         "email" => "Required: an e-mail address, or ingestion's hash.",
         "card_country" or "ip_country" or "billing_country" or "shipping_country" =>
             "Required: an ISO 3166 code of a country, such as GB.",
@@ -82,12 +82,12 @@ internal static class ListedText
             : null;
     }
 
-    // Payments carry the network of 256 addresses, of IPv6 that of a site.
+    // Payments contain the /24 network for IPv4 and the /48 network for IPv6.
     private static bool IsLargerNetwork(string value) =>
         value.Split('/') is [var address, var size] && int.TryParse(size, out var bits)
         && bits < (address.Contains(':') ? 48 : 24);
 
-    // A processor names no card by so few digits.
+    // No processor's fingerprint has so few digits.
     private static bool IsStartOfCard(string value) =>
         value.TrimEnd('*', ' ') is { Length: < 12 } start && start.All(char.IsAsciiDigit);
 }

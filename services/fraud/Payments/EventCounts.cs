@@ -4,10 +4,10 @@ using Ecom.Rules.Checking;
 namespace Ecom.Fraud.Payments;
 
 /// <summary>
-/// How often the customer of a payment did what the shop chose to count, behind the other numbers of its vector: rules
-/// name it, models do not.
+/// Appends the customer's counts of the shop's configured events to a payment's vector. Rules can use these counts, but
+/// models do not.
 /// </summary>
-/// <param name="set">The features that are remembered.</param>
+/// <param name="set">The features in the online state.</param>
 internal sealed class EventCounts(FeatureSet set)
 {
     private readonly (Feature Feature, string Name)[] _counts =
@@ -19,14 +19,16 @@ internal sealed class EventCounts(FeatureSet set)
 
     private VectorNames? _names;
 
-    /// <summary>As rules have it: <c>events_30d("Newsletter Signed Up")</c>.</summary>
+    /// <summary>Returns the feature name that rules use, such as <c>events_30d("Newsletter Signed Up")</c>.</summary>
     public static string Of(int days, string name) => new Measure($"events_{days}d", name).Feature;
 
-    /// <summary>Whether a measure is a count of events.</summary>
+    /// <summary>Returns whether a measure is an event count.</summary>
     public static bool IsCount(Measure measure) =>
         CountedEvents.Days.Any(days => measure.Name == $"events_{days}d");
 
-    /// <summary>Why rules cannot count an event, given the names that the shop chose; null if they can.</summary>
+    /// <summary>
+    /// Returns the reason why rules cannot count an event, given the shop's configured events, or null if they can.
+    /// </summary>
     public static string? FindProblem(string name, IReadOnlyCollection<string> chosen) =>
         StandardEvents.Find(name)?.Kind switch
         {
@@ -38,10 +40,10 @@ internal sealed class EventCounts(FeatureSet set)
                 + "Shop:Events.",
         };
 
-    /// <summary>The vector with the counts behind it; the same if the shop chose none.</summary>
-    /// <param name="vector">The numbers of a payment.</param>
+    /// <summary>Returns the vector with the counts appended, or the same vector if no events are configured.</summary>
+    /// <param name="vector">The payment's feature vector.</param>
     /// <param name="payment">The payment.</param>
-    /// <param name="before">The states of its entities, without it.</param>
+    /// <param name="before">The states of its entities before the payment.</param>
     public NamedVector AddTo(NamedVector vector, ShopEvent payment, IReadOnlyList<EntityState> before)
     {
         if (_counts.Length == 0)

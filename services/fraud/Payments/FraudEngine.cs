@@ -7,21 +7,22 @@ using Ecom.ServiceDefaults.Messaging;
 
 namespace Ecom.Fraud.Payments;
 
-/// <summary>Decides each payment once, however often and by whichever route it arrives.</summary>
+/// <summary>Makes exactly one decision per payment, however often and through whichever channel it arrives.</summary>
 /// <remarks>
 /// <para>
-/// Under locks on the payment and on its card, device, address and customer: read what is remembered, judge, store
-/// decision, alert and messages in one transaction, then count the payment in Redis. The second one finds the row.
+/// With locks on the payment and on its card, device, address and customer, it reads the online state, evaluates the
+/// payment, stores the decision, alert and messages in one transaction, and then counts the payment in Redis. A
+/// repeated payment finds the stored row.
 /// </para>
 /// <para>
-/// Redis comes after the commit, so that no vector ever holds its own payment. A crash in between leaves a decision
-/// that is not counted: the payment's next arrival, or the count job, counts it under the same id.
+/// Redis is updated after the commit, so a vector never includes its own payment. A crash in between leaves an
+/// uncounted decision, which the payment's next arrival or the count job counts under the same id.
 /// </para>
 /// <para>
-/// Payments that wait at the same time are decided together, as far as they share none of these: one round trip to
-/// PostgreSQL with all that is read, one to Redis, one with all that is written, one to Redis, and one that notes it.
-/// Payments that share something keep their order. Requests do not wait for what the bus brings: they have groups of
-/// their own. A group may be tried again, payment by payment: each finds what was stored of it.
+/// Concurrent payments that share no lock are processed as one batch in five round trips: read PostgreSQL, read Redis,
+/// write PostgreSQL, write Redis, and record the count. Payments that share a lock keep their order. HTTP requests have
+/// their own batches and do not wait for bus messages. A failed batch may be retried one payment at a time, and each
+/// payment then finds what was already stored.
 /// </para>
 /// </remarks>
 internal sealed class FraudEngine
@@ -54,8 +55,8 @@ internal sealed class FraudEngine
             new(MaxGroupSize, DecideTogetherAsync, pending => pending.LockKeys, GroupConcurrency);
     }
 
-    /// <summary>The decision on a payment: a new one, or the one that was made when it came first.</summary>
-    /// <remarks>A payment of an erased customer is judged without the customer, and nothing of it is kept.</remarks>
+    /// <summary>Returns the decision on a payment: a new one, or the one made when the payment first arrived.</summary>
+    /// <remarks>A payment of an erased customer is assessed without the customer and is not stored.</remarks>
     public async Task<Decision> DecideAsync(
         PaymentAttempted payment, Arrival arrival, CancellationToken cancellation)
     {

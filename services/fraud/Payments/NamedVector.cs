@@ -4,37 +4,36 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Ecom.Fraud.Payments;
 
-/// <summary>The names of numbers in their order; shared by all vectors that have them.</summary>
+/// <summary>The ordered feature names of a vector, shared by all vectors with the same layout.</summary>
 internal sealed class VectorNames
 {
     private readonly FrozenDictionary<string, int> _places;
 
-    /// <param name="names">Each once.</param>
-    /// <param name="start">The names that they begin with, if others have just those; else null.</param>
+    /// <param name="names">The distinct names.</param>
+    /// <param name="start">The shared names that these begin with, or null if there are none.</param>
     public VectorNames(IReadOnlyList<string> names, VectorNames? start = null)
     {
         (All, Start) = (names, start ?? this);
         _places = names.Index().ToFrozenDictionary(pair => pair.Item, pair => pair.Index, StringComparer.Ordinal);
     }
 
-    /// <summary>All names.</summary>
     public IReadOnlyList<string> All { get; }
 
-    /// <summary>What they begin with; themselves if nothing is behind it.</summary>
+    /// <summary>The shared names that these begin with, or this instance if nothing was appended.</summary>
     public VectorNames Start { get; }
 
-    /// <summary>Where a name stands; -1 if it is none of these.</summary>
+    /// <summary>Returns the index of a name, or -1 if it is not found.</summary>
     public int PlaceOf(string name) => _places.GetValueOrDefault(name, -1);
 }
 
-/// <summary>Numbers by name, where NaN and null both say "missing".</summary>
-/// <param name="names">Their names.</param>
-/// <param name="values">As many values, which do not change any more.</param>
+/// <summary>Feature values by name. NaN and null both mean that a value is missing.</summary>
+/// <param name="names">The feature names.</param>
+/// <param name="values">One value per name. The array must not be modified afterwards.</param>
 internal sealed class NamedVector(VectorNames names, double[] values) : IReadOnlyDictionary<string, double?>
 {
     public VectorNames Names => names;
 
-    /// <summary>The values in the order of the names; NaN is missing.</summary>
+    /// <summary>The values in the order of the names. NaN means missing.</summary>
     public ReadOnlySpan<double> Values => values;
 
     public int Count => values.Length;
@@ -47,7 +46,7 @@ internal sealed class NamedVector(VectorNames names, double[] values) : IReadOnl
         ? value
         : throw new KeyNotFoundException($"The vector has no '{key}'.");
 
-    /// <summary>Takes numbers from elsewhere.</summary>
+    /// <summary>Creates a vector from a dictionary, or returns the argument if it is one already.</summary>
     public static NamedVector Of(IReadOnlyDictionary<string, double?> numbers) => numbers as NamedVector
         ?? new(new VectorNames([.. numbers.Keys]), [.. numbers.Values.Select(value => value ?? double.NaN)]);
 

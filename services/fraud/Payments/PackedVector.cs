@@ -2,12 +2,12 @@ using System.Buffers.Binary;
 
 namespace Ecom.Fraud.Payments;
 
-/// <summary>A vector as it is stored: bit for bit, in some 300 bytes instead of 5,000 as JSON.</summary>
+/// <summary>The lossless storage format of a vector: about 300 bytes instead of 5,000 as JSON.</summary>
 /// <remarks>
-/// The number of its names (see <see cref="Storage.VectorStore"/>) as an unsigned LEB128; two bits for each value, four
-/// in a byte from the lowest on: 0 missing, 1 zero, 2 a whole number, 3 any other; then the whole numbers as zigzag
-/// LEB128 and the others as eight bytes, little-endian, in the order of the values. Most of what is counted is small or
-/// missing. A NaN comes back as the one NaN; everything else, -0 too, as the same bits.
+/// The format starts with the id of the name list (see <see cref="Storage.VectorStore"/>) as unsigned LEB128. Two bits
+/// per value follow, four to a byte from the lowest bits: 0 missing, 1 zero, 2 integer, 3 any other. Then come the
+/// values in order, integers as zigzag LEB128 and the others as eight bytes, little-endian. Most counts are small or
+/// missing. Every NaN is read back as the canonical NaN. All other values, including -0, keep their bits.
 /// </remarks>
 internal static class PackedVector
 {
@@ -17,9 +17,9 @@ internal static class PackedVector
     private const int Real = 3;
     private const double Largest = 1L << 53;
 
-    /// <summary>Writes a vector.</summary>
-    /// <param name="names">Number of its names, not negative.</param>
-    /// <param name="values">NaN is missing.</param>
+    /// <summary>Encodes a vector.</summary>
+    /// <param name="names">The non-negative id of the vector's name list.</param>
+    /// <param name="values">The values. NaN means missing.</param>
     public static byte[] Pack(int names, ReadOnlySpan<double> values)
     {
         var kinds = (values.Length + 3) / 4;
@@ -47,12 +47,12 @@ internal static class PackedVector
         return packed[..at];
     }
 
-    /// <summary>The number of a vector's names.</summary>
+    /// <summary>Returns the id of a packed vector's name list.</summary>
     public static int NamesOf(ReadOnlySpan<byte> packed) => (int)ReadVarint(ref packed);
 
-    /// <summary>Reads a vector.</summary>
-    /// <param name="packed">What <see cref="Pack"/> wrote.</param>
-    /// <param name="count">How many names it has.</param>
+    /// <summary>Decodes a vector.</summary>
+    /// <param name="packed">The bytes returned by <see cref="Pack"/>.</param>
+    /// <param name="count">The number of values.</param>
     public static double[] Unpack(ReadOnlySpan<byte> packed, int count)
     {
         _ = ReadVarint(ref packed);

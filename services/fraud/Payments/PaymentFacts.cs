@@ -4,7 +4,9 @@ using Ecom.Fraud.Scoring;
 
 namespace Ecom.Fraud.Payments;
 
-/// <summary>All that rules see of a payment; stored with its decision, which can be judged again from it.</summary>
+/// <summary>
+/// All inputs of the rules for one payment. They are stored with the decision, so that it can be evaluated again.
+/// </summary>
 internal sealed record PaymentFacts
 {
     /// <summary>The names of <see cref="Texts"/>.</summary>
@@ -15,19 +17,19 @@ internal sealed record PaymentFacts
         "terminal", "card_bin", "card_funding", "address_check", "code_check", "authentication",
     ];
 
-    /// <summary>Numbers by name; what is missing or null is missing.</summary>
+    /// <summary>The numeric features by name. An absent or null value is missing.</summary>
     public required IReadOnlyDictionary<string, double?> Vector { get; init; }
 
-    /// <summary>Texts by name, those that are known. Card, addresses and e-mail are ingestion's keyed hashes.</summary>
+    /// <summary>The known text features by name. The card, addresses and e-mail are keyed hashes.</summary>
     public IReadOnlyDictionary<string, string> Texts { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>What the model said when it was decided; null if it was not asked.</summary>
+    /// <summary>The model's prediction at decision time, or null if the model was not used.</summary>
     public ModelOpinion? Opinion { get; init; }
 
-    /// <summary>Which lists held which of the texts when it was decided.</summary>
+    /// <summary>The text features that were on lists at decision time.</summary>
     public IReadOnlyList<ListHit> Listed { get; init; } = [];
 
-    /// <summary>The texts of a payment.</summary>
+    /// <summary>Returns the text features of a payment.</summary>
     public static IReadOnlyDictionary<string, string> TextsOf(PaymentAttempted payment)
     {
         string?[] values =
@@ -43,8 +45,8 @@ internal sealed record PaymentFacts
     }
 }
 
-/// <summary>A list held a text.</summary>
+/// <summary>A text feature that was found on a list.</summary>
 /// <param name="List">The list's name.</param>
-/// <param name="Value">The text.</param>
+/// <param name="Value">The matching value.</param>
 internal readonly record struct ListHit(
     [property: JsonPropertyName("list")] string List, [property: JsonPropertyName("value")] string Value);

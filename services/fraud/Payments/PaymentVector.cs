@@ -6,9 +6,11 @@ using Ecom.ServiceDefaults.Tables;
 
 namespace Ecom.Fraud.Payments;
 
-/// <summary>The numbers that rules and models see of a payment: all of a decision's input, stored with it.</summary>
+/// <summary>
+/// Computes the numeric features of a payment. They are the input of rules and models and are stored with the decision.
+/// </summary>
 /// <remarks>
-/// A missing number fits no rule. See <see cref="PaymentRisk"/> and <see cref="RingFeatures"/> for what they mean.
+/// A missing value matches no rule. See <see cref="PaymentRisk"/> and <see cref="RingFeatures"/> for the definitions.
 /// </remarks>
 internal static class PaymentVector
 {
@@ -34,14 +36,16 @@ internal static class PaymentVector
         EntityKind.Email,
     ];
 
-    /// <summary>Every name that a vector has, in its order.</summary>
+    /// <summary>The names of all features, in vector order.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. PaymentRisk.Names, .. RingFeatures.Names];
 
-    /// <summary>The same names, as every vector that is made now shares them.</summary>
+    /// <summary>The name list shared by all newly computed vectors.</summary>
     public static VectorNames Shape { get; } = new(Names);
 
-    /// <summary>The engine event of a payment. It depends on the payment only, not on the way it came.</summary>
-    /// <remarks>Robots count here: a robot that pays is what fraud looks for.</remarks>
+    /// <summary>
+    /// Converts a payment to a feature engine event. The result does not depend on how the payment arrived.
+    /// </summary>
+    /// <remarks>Bots are not filtered out, because payments by bots are relevant to fraud detection.</remarks>
     public static ShopEvent EventOf(PaymentAttempted payment)
     {
         var attempt = ShopEvents.From(payment with
@@ -53,7 +57,10 @@ internal static class PaymentVector
         return small == attempt.SmallAmount ? attempt : attempt with { SmallAmount = small };
     }
 
-    /// <summary>The engine event of what became known of a payment: at that moment, of its entities.</summary>
+    /// <summary>
+    /// Returns the feature engine event for a label, with the payment's entities and the time at which the label became
+    /// known.
+    /// </summary>
     public static ShopEvent LabelOf(ShopEvent payment, bool fraud, DateTimeOffset knownAt) => payment with
     {
         Kind = fraud ? ShopEventKind.PaymentDisputed : ShopEventKind.PaymentCleared,
@@ -61,7 +68,7 @@ internal static class PaymentVector
         AtMs = knownAt.ToUnixTimeMilliseconds(),
     };
 
-    /// <summary>The entities whose memory a payment needs.</summary>
+    /// <summary>Returns the entities whose state is needed to assess a payment.</summary>
     public static IReadOnlyList<EntityKey> EntitiesOf(ShopEvent payment) =>
     [
         .. _kinds.Select(kind => (Kind: kind, Id: payment.EntityId(kind)))
@@ -69,23 +76,23 @@ internal static class PaymentVector
             .Select(entity => new EntityKey(entity.Kind, entity.Id!)),
     ];
 
-    /// <summary>The entities that no other payment may change while one is decided.</summary>
+    /// <summary>Returns the entities that no other payment may change while this one is assessed.</summary>
     /// <remarks>
-    /// Not those that most payments share — network, e-mail domain, terminal, shop: one would wait for the other
-    /// through the whole shop. Groups that are decided at the same instant may lack one another in these counts. Nor
-    /// the e-mail address, of which only frauds are counted.
+    /// Entities that most payments share (network, e-mail domain, terminal and shop) are not locked, because that would
+    /// serialize the whole shop. Concurrent batches may therefore miss each other in these counts. The e-mail address
+    /// is not locked either, because only frauds are counted for it.
     /// </remarks>
     public static IEnumerable<EntityKey> LockedOf(ShopEvent payment) => EntitiesOf(payment).Where(
         entity => entity.Kind is not (
             EntityKind.IpNetwork or EntityKind.EmailDomain or EntityKind.Terminal or EntityKind.Shop
             or EntityKind.Email));
 
-    /// <summary>The vector of a payment.</summary>
+    /// <summary>Computes the vector of a payment.</summary>
     /// <param name="payment">The payment.</param>
-    /// <param name="before">The states of its entities, without it.</param>
+    /// <param name="before">The states of its entities before the payment.</param>
     /// <param name="ring">The values of <see cref="RingFeatures"/>.</param>
-    /// <param name="countries">Where countries lie; null if nobody said.</param>
-    /// <param name="zone">The shop's time zone; UTC if null.</param>
+    /// <param name="countries">The coordinates of countries, or null if none are configured.</param>
+    /// <param name="zone">The shop's time zone, or null for UTC.</param>
     public static NamedVector Of(
         ShopEvent payment,
         IReadOnlyList<EntityState> before,

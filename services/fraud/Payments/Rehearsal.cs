@@ -8,8 +8,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Fraud.Payments;
 
 /// <summary>
-/// Takes a made-up payment from its body to its answer without storing or counting it, so that the first real one finds
-/// that code compiled.
+/// Assesses a synthetic payment from request to response without storing or counting it, so that the code is
+/// JIT-compiled before the first real one.
 /// </summary>
 internal static class Rehearsal
 {

@@ -12,20 +12,20 @@ using Ecom.Fraud.Storage;
 
 namespace Ecom.Fraud.Replay;
 
-/// <summary>Decides payments in memory as the service does: the same features, rings, rules and model.</summary>
-/// <remarks>Not thread-safe. Anonymous visitors stay strangers: nobody is identified later.</remarks>
-/// <param name="judges">Who decides.</param>
-/// <param name="before">What the shop knows already; it is not changed. Null is nothing.</param>
+/// <summary>Assesses payments in memory with the same features, rings, rules and model as the service.</summary>
+/// <remarks>Not thread-safe. Anonymous visitors are never identified later.</remarks>
+/// <param name="judges">The rules, model and settings to use.</param>
+/// <param name="before">The shop's existing state, which is not modified, or null for none.</param>
 internal sealed class PaymentReplay(ReplayJudges judges, FeatureMemory? before = null)
 {
     private readonly RingMemory _rings = new(judges.Rings);
     private readonly Dictionary<string, ShopEvent> _payments = [];
 
-    /// <summary>What it has taken in.</summary>
+    /// <summary>The state built from the processed messages.</summary>
     public FeatureMemory Memory { get; } = new(FraudFeatures.Set);
 
-    /// <summary>Takes a message of ingestion in.</summary>
-    /// <returns>What is decided of a payment that is not imported; else null.</returns>
+    /// <summary>Processes a message from the ingestion log.</summary>
+    /// <returns>The result for a payment that is not imported; otherwise null.</returns>
     public Verdict? Take(object message)
     {
         switch (message)
@@ -64,7 +64,7 @@ internal sealed class PaymentReplay(ReplayJudges judges, FeatureMemory? before =
         var ring = RingPayment.Of(payment, judges.Rings) is { } tied ? _rings.Add(tied) : null;
         var verdict = payment.Backfill ? null : Judge(payment, tried, ring);
 
-        // Of what is refused here the bank hears nothing.
+        // A blocked payment never reaches the bank, so it has no outcome.
         Count([verdict?.Decision == FraudDecision.Block ? tried with { Succeeded = null } : tried]);
         _payments[payment.PaymentId] = tried;
         return verdict;

@@ -7,19 +7,19 @@ using Ecom.ServiceDefaults;
 
 namespace Ecom.Fraud.Replay;
 
-/// <summary>Who decides in a replay.</summary>
+/// <summary>The rules, model and settings used in a replay.</summary>
 internal sealed record ReplayJudges
 {
     public required RuleSet Rules { get; init; }
 
     public required RingOptions Rings { get; init; }
 
-    /// <summary>Null: rules decide alone.</summary>
+    /// <summary>The model, or null to use only rules.</summary>
     public ServedModel? Model { get; init; }
 
     public required CostPolicy Costs { get; init; }
 
-    /// <summary>The rules and limits of a configuration, with a model or none.</summary>
+    /// <summary>Creates the configuration from the service settings and an optional model.</summary>
     public static ReplayJudges Of(FraudOptions options, FraudModel? model) =>
         Of(options, model, options.BaseCurrency ?? new ShopOptions().BaseCurrency);
 

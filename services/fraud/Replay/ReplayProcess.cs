@@ -12,15 +12,16 @@ using Ecom.ServiceDefaults.Messaging;
 namespace Ecom.Fraud.Replay;
 
 /// <summary>
-/// The service as a filter, for <c>./ecom evaluate decisions</c>: messages as ingestion's log has them come in, one a
-/// line, and a decision goes out for each payment that is not imported. No bus, database or web server.
+/// Runs the service as a console filter for <c>./ecom evaluate decisions</c>. It reads ingestion log messages, one per
+/// line, and writes a decision for each payment that is not imported. It uses no bus, database or web server.
 /// </summary>
 /// <remarks>
-/// An empty line begins again with what was known at the first one: what the shop sold before is sent once.
+/// An empty line resets the state to what it was at the first empty line, so the shop's earlier history is sent only
+/// once.
 /// </remarks>
 internal static class ReplayProcess
 {
-    /// <summary>The first argument that starts it; a model's file may follow.</summary>
+    /// <summary>The first command-line argument that selects this mode. The path of a model file may follow.</summary>
     public const string Command = "replay";
 
     public static async Task<int> RunAsync(string? modelFile)
@@ -39,7 +40,7 @@ internal static class ReplayProcess
         return 0;
     }
 
-    /// <summary>Answers lines with lines.</summary>
+    /// <summary>Reads messages from the input and writes decisions to the output, one per line.</summary>
     public static async Task RunAsync(ReplayJudges judges, TextReader input, TextWriter output)
     {
         var (replay, before) = (new PaymentReplay(judges), (FeatureMemory?)null);
@@ -83,11 +84,11 @@ internal static class ReplayProcess
     }
 }
 
-/// <summary>A decision as a line.</summary>
+/// <summary>A decision in the replay output.</summary>
 /// <param name="PaymentId">The payment.</param>
 /// <param name="Decision">Allow, Review or Block.</param>
-/// <param name="Score">Risk in [0, 1].</param>
-/// <param name="Reasons">Codes and sentences, strongest first.</param>
+/// <param name="Score">The risk score, from 0 to 1.</param>
+/// <param name="Reasons">The reason codes and texts, strongest first.</param>
 internal sealed record ReplayedDecision(string PaymentId, string Decision, double Score, IReadOnlyList<string> Reasons)
 {
     public static ReplayedDecision Of(string paymentId, Verdict verdict) => new(

@@ -1,14 +1,14 @@
 namespace Ecom.Fraud.Rings;
 
-/// <summary>A payment of a ring that is large enough: what it raises is the ring's.</summary>
+/// <summary>The ring that a payment belongs to, if it is large enough for its payments to share one alert.</summary>
 internal sealed record Campaign
 {
     public required Guid RingId { get; init; }
 
-    /// <summary>Customers that paid within the window, the payment's own included.</summary>
+    /// <summary>The customers who paid within the window, including the payment's customer.</summary>
     public required IReadOnlyList<string> Customers { get; init; }
 
-    /// <summary>Null if the payment was made with nothing that ties it to others, or the ring is too small.</summary>
+    /// <summary>Returns null if the payment is not linked to other customers or the ring is too small.</summary>
     public static Campaign? Of(RingPlan? plan, RingOptions options)
     {
         if (plan is not { RingId: { } id, IsTied: true })

@@ -2,86 +2,90 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Rings;
 
-/// <summary>A ring in a list.</summary>
+/// <summary>The summary of a ring: a group of customers linked by shared devices, cards or IP addresses.</summary>
 internal sealed record Ring
 {
-    /// <summary>Where it stands in the order of the last growth: the cursor. It moves up when the ring grows.</summary>
+    /// <summary>
+    /// The position in the order of the latest growth. It is the paging cursor, and it increases when the ring grows.
+    /// </summary>
     public required long Position { get; init; }
 
     public required Guid RingId { get; init; }
 
-    /// <summary>All that is tied together, also who has not paid for long.</summary>
+    /// <summary>The number of linked customers, including those who have not paid recently.</summary>
     public required int Customers { get; init; }
 
-    /// <summary>When two customers were tied first, event time.</summary>
+    /// <summary>The event time at which the first two customers were linked.</summary>
     public required DateTimeOffset FormedAt { get; init; }
 
-    /// <summary>When the last customer joined, event time.</summary>
+    /// <summary>The event time at which the latest customer joined.</summary>
     public required DateTimeOffset GrownAt { get; init; }
 }
 
-/// <summary>A ring with all that is in it.</summary>
+/// <summary>A ring with its customers, links and alerts.</summary>
 internal sealed record RingDetail
 {
     public required Ring Ring { get; init; }
 
-    /// <summary>The last payment of one of its customers, event time.</summary>
+    /// <summary>The event time of the latest payment by any of its customers.</summary>
     public required DateTimeOffset LastAt { get; init; }
 
-    /// <summary>Customers that joined, by day (UTC), oldest first.</summary>
+    /// <summary>The number of customers who joined on each day (UTC), oldest first.</summary>
     public required IReadOnlyList<RingGrowth> Growth { get; init; }
 
     public required IReadOnlyList<RingCustomer> Customers { get; init; }
 
-    /// <summary>Device ids; what most customers share comes first, at most 500 of all kinds together.</summary>
+    /// <summary>
+    /// The devices, most widely shared first. Devices, cards and addresses together are limited to 500.
+    /// </summary>
     public required IReadOnlyList<RingLink> Devices { get; init; }
 
-    /// <summary>Cards, by ingestion's keyed hash.</summary>
+    /// <summary>The cards, identified by keyed hash.</summary>
     public required IReadOnlyList<RingLink> Cards { get; init; }
 
-    /// <summary>IP addresses, by ingestion's keyed hash.</summary>
+    /// <summary>The IP addresses, identified by keyed hash.</summary>
     public required IReadOnlyList<RingLink> Addresses { get; init; }
 
-    /// <summary>What it raised, newest first, at most 100.</summary>
+    /// <summary>The ring's alerts, newest first, at most 100.</summary>
     public required IReadOnlyList<RingAlert> Alerts { get; init; }
 }
 
-/// <summary>How many customers joined on a day.</summary>
-/// <param name="Day">UTC.</param>
-/// <param name="Customers">How many.</param>
+/// <summary>The number of customers who joined a ring on one day.</summary>
+/// <param name="Day">The day in UTC.</param>
+/// <param name="Customers">The number of customers who joined.</param>
 internal sealed record RingGrowth(DateOnly Day, int Customers);
 
-/// <summary>A customer of a ring.</summary>
+/// <summary>A customer in a ring.</summary>
 internal sealed record RingCustomer
 {
     public required string CustomerId { get; init; }
 
-    /// <summary>Its first payment ever, event time.</summary>
+    /// <summary>The event time of the customer's first payment.</summary>
     public required DateTimeOffset FirstAt { get; init; }
 
     public required DateTimeOffset LastAt { get; init; }
 
-    /// <summary>When it was tied to the others, event time.</summary>
+    /// <summary>The event time at which the customer was linked to the ring.</summary>
     public required DateTimeOffset JoinedAt { get; init; }
 }
 
-/// <summary>What customers of a ring paid with.</summary>
+/// <summary>A device, card or IP address that the ring's customers paid with.</summary>
 internal sealed record RingLink
 {
     public required string Id { get; init; }
 
-    /// <summary>Customers of the ring that paid with it.</summary>
+    /// <summary>The number of the ring's customers who used it.</summary>
     public required int Customers { get; init; }
 
     public required DateTimeOffset FirstAt { get; init; }
 
     public required DateTimeOffset LastAt { get; init; }
 
-    /// <summary>Whether it holds customers in the ring: not if too many others shared it.</summary>
+    /// <summary>Whether it links customers in the ring. False if too many customers shared it.</summary>
     public required bool Binds { get; init; }
 }
 
-/// <summary>An alert of a ring.</summary>
+/// <summary>An alert raised for a ring.</summary>
 internal sealed record RingAlert
 {
     public required Guid AlertId { get; init; }
@@ -90,11 +94,11 @@ internal sealed record RingAlert
 
     public required FraudSeverity Severity { get; init; }
 
-    /// <summary>Payments so far.</summary>
+    /// <summary>The number of payments in the alert.</summary>
     public required int Occurrences { get; init; }
 
     public required DateTimeOffset RaisedAt { get; init; }
 
-    /// <summary>When its last payment was tried.</summary>
+    /// <summary>The time at which the alert's latest payment was attempted.</summary>
     public required DateTimeOffset LastAt { get; init; }
 }

@@ -1,12 +1,12 @@
 namespace Ecom.Fraud.Rings;
 
-/// <summary>What still holds together when ties of a ring are gone.</summary>
+/// <summary>Finds the connected components of a ring after some of its edges were removed.</summary>
 internal static class RingComponents
 {
-    /// <summary>The connected parts.</summary>
-    /// <param name="customers">Customers of one ring.</param>
-    /// <param name="ties">Their ties; those that do not bind hold nothing.</param>
-    /// <returns>Largest part first, of equals that with the smallest customer id; each in the order of ids.</returns>
+    /// <summary>Returns the connected components.</summary>
+    /// <param name="customers">The customers of one ring.</param>
+    /// <param name="ties">Their edges. Non-binding edges are ignored.</param>
+    /// <returns>The components, largest first and then by smallest customer id. Each is sorted by id.</returns>
     public static IReadOnlyList<IReadOnlyList<string>> Of(
         IReadOnlyCollection<string> customers, IEnumerable<RingTie> ties)
     {
@@ -30,13 +30,15 @@ internal static class RingComponents
     }
 }
 
-/// <summary>Sets of numbers from 0: union by size with path halving (Tarjan and van Leeuwen 1984).</summary>
+/// <summary>
+/// A union-find structure over integers from 0, with union by size and path halving (Tarjan and van Leeuwen 1984).
+/// </summary>
 internal sealed class DisjointSets(int count)
 {
     private readonly int[] _parent = [.. Enumerable.Range(0, count)];
     private readonly int[] _size = [.. Enumerable.Repeat(1, count)];
 
-    /// <summary>The number that stands for the set of another.</summary>
+    /// <summary>Returns the representative of an element's set.</summary>
     public int Find(int at)
     {
         while (_parent[at] != at)
@@ -47,7 +49,7 @@ internal sealed class DisjointSets(int count)
         return at;
     }
 
-    /// <summary>Makes one set of those of two numbers.</summary>
+    /// <summary>Merges the sets of two elements.</summary>
     public void Unite(int one, int other)
     {
         (one, other) = (Find(one), Find(other));

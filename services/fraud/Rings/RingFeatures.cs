@@ -2,21 +2,21 @@ using Ecom.Features;
 
 namespace Ecom.Fraud.Rings;
 
-/// <summary>The numbers that rules and models see of a payment's ring.</summary>
+/// <summary>Computes the ring features of a payment for rules and models.</summary>
 /// <remarks>
-/// Of the ring as the payment makes it, those customers count that paid before it and within the window, in event time;
-/// of payments of the same instant, as those of a batch without times, those that were decided before. Missing if the
-/// payment has no customer, or nothing that could tie it to others.
+/// The features describe the ring after the payment, and count the customers who paid before it and within the window,
+/// in event time. Among payments with the same time, as in a batch without timestamps, those assessed earlier count.
+/// All values are missing if the payment has no customer or nothing that could link it to others.
 /// </remarks>
 internal static class RingFeatures
 {
     private static readonly TimeSpan _day = TimeSpan.FromDays(1);
     private static readonly TimeSpan _week = TimeSpan.FromDays(7);
 
-    /// <summary>Their names, in the order of <see cref="Of"/>.</summary>
+    /// <summary>The feature names, in the order returned by <see cref="Of"/>.</summary>
     /// <remarks>
-    /// Customers; those that joined the ring within a day; those whose first payment ever was within a day, and a week;
-    /// devices and cards; seconds since the first joined, missing if nobody did before.
+    /// They are: customers; customers who joined within a day; customers whose first payment was within a day, and
+    /// within a week; devices; cards; and seconds since the first customer joined, which is missing if none had.
     /// </remarks>
     public static IReadOnlyList<string> Names { get; } =
     [
@@ -24,9 +24,9 @@ internal static class RingFeatures
         "ring_new_customers_7d_with_this", "ring_devices_with_this", "ring_cards_with_this", "ring_age",
     ];
 
-    /// <summary>The values.</summary>
-    /// <param name="plan">What the payment does; null gives nothing but NaN.</param>
-    /// <param name="window">How long a customer counts after its last payment.</param>
+    /// <summary>Computes the feature values.</summary>
+    /// <param name="plan">The payment's changes to the rings. If null, all values are NaN.</param>
+    /// <param name="window">How long a customer counts after their last payment.</param>
     public static double[] Of(RingPlan? plan, TimeSpan window)
     {
         if (plan is null)
@@ -52,7 +52,7 @@ internal static class RingFeatures
         ];
     }
 
-    /// <summary>The customers that count, the payment's own included.</summary>
+    /// <summary>Returns the customers who count for the features, including the payment's customer.</summary>
     public static IReadOnlyList<RingMember> Counted(RingPlan plan, TimeSpan window) =>
     [
         .. plan.Members.Where(member => member.CustomerId == plan.Payment.Customer

@@ -2,34 +2,36 @@ using Ecom.Features;
 
 namespace Ecom.Fraud.Rings;
 
-/// <summary>A customer with the ring that it is in.</summary>
+/// <summary>A customer and the ring they belong to.</summary>
 internal sealed record RingMember
 {
     public required string CustomerId { get; init; }
 
-    /// <summary>Null while nothing ties it to another customer.</summary>
+    /// <summary>Null while the customer is not linked to any other.</summary>
     public Guid? RingId { get; init; }
 
-    /// <summary>Its first payment, event time.</summary>
+    /// <summary>The event time of the first payment.</summary>
     public required DateTimeOffset FirstAt { get; init; }
 
-    /// <summary>Its last payment, event time.</summary>
+    /// <summary>The event time of the latest payment.</summary>
     public required DateTimeOffset LastAt { get; init; }
 
-    /// <summary>The payment that tied it to others, event time; null if none did.</summary>
+    /// <summary>The event time of the payment that linked the customer to others, or null if there is none.</summary>
     public DateTimeOffset? JoinedAt { get; init; }
 
-    /// <summary>Devices and cards that it paid with, and when last.</summary>
+    /// <summary>The devices and cards that the customer paid with, and when each was last used.</summary>
     public IReadOnlyList<(EntityKey Link, DateTimeOffset LastAt)> Links { get; init; } = [];
 }
 
-/// <summary>A customer paid with something.</summary>
+/// <summary>An edge between a customer and a device, card or address that they paid with.</summary>
 /// <param name="Link">The device, card or address.</param>
 /// <param name="CustomerId">The customer.</param>
-/// <param name="Binds">Whether it holds the two in one ring: not if too many others shared the link then.</param>
+/// <param name="Binds">
+/// Whether the edge connects the customer to a ring. False if too many customers shared the link at that time.
+/// </param>
 internal readonly record struct RingTie(EntityKey Link, string CustomerId, bool Binds);
 
-/// <summary>What is stored around payments that share no link and no customer.</summary>
+/// <summary>The stored edges and members near a batch of payments that share no link or customer.</summary>
 internal sealed class RingSurroundings
 {
     private readonly ILookup<EntityKey, RingTie> _ties;
@@ -37,9 +39,11 @@ internal sealed class RingSurroundings
     private readonly ILookup<Guid?, RingMember> _rings;
 
     /// <param name="ties">
-    /// Ties of the links that count at the payments' times: of one that many share, as many as its limit and one more.
+    /// The edges that are valid at the payments' times. For a widely shared link, at most its limit plus one.
     /// </param>
-    /// <param name="members">Their customers that are known, all of those ties, and all of their rings.</param>
+    /// <param name="members">
+    /// The payments' known customers, the customers of those edges, and all members of their rings.
+    /// </param>
     public RingSurroundings(IEnumerable<RingTie> ties, IEnumerable<RingMember> members)
     {
         _ties = ties.ToLookup(tie => tie.Link);
@@ -49,10 +53,10 @@ internal sealed class RingSurroundings
 
     public IEnumerable<RingTie> TiesOf(EntityKey link) => _ties[link];
 
-    /// <summary>Null if it never paid.</summary>
+    /// <summary>Returns null if the customer has never paid.</summary>
     public RingMember? Find(string customer) => _members.GetValueOrDefault(customer);
 
-    /// <summary>All that are in a customer's ring, itself included; itself alone if it is in none.</summary>
+    /// <summary>Returns all members of a customer's ring, or only the customer if they are in no ring.</summary>
     public IReadOnlyCollection<RingMember> RingOf(RingMember member) =>
         member.RingId is null ? [member] : [.. _rings[member.RingId]];
 }

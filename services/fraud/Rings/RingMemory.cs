@@ -2,7 +2,7 @@ using Ecom.Features;
 
 namespace Ecom.Fraud.Rings;
 
-/// <summary>Rings in memory, as the service keeps them in its tables: for replays.</summary>
+/// <summary>An in-memory equivalent of the service's ring tables, used for replays.</summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class RingMemory(RingOptions options)
 {
@@ -11,7 +11,7 @@ internal sealed class RingMemory(RingOptions options)
     private readonly Dictionary<EntityKey, Dictionary<string, (bool Binds, DateTimeOffset At)>> _ties = [];
     private readonly Dictionary<string, HashSet<EntityKey>> _links = [];
 
-    /// <summary>What a payment would do.</summary>
+    /// <summary>Returns the changes that a payment would make, without applying them.</summary>
     public RingPlan Plan(RingPayment payment)
     {
         var ties = payment.Links.SelectMany(link => _ties.GetValueOrDefault(link, [])
@@ -30,7 +30,7 @@ internal sealed class RingMemory(RingOptions options)
             options);
     }
 
-    /// <summary>Takes a payment in.</summary>
+    /// <summary>Applies a payment to the rings.</summary>
     public RingPlan Add(RingPayment payment)
     {
         var plan = Plan(payment);
@@ -59,7 +59,7 @@ internal sealed class RingMemory(RingOptions options)
         return plan;
     }
 
-    /// <summary>All sets of customers, each in the order of ids.</summary>
+    /// <summary>Returns all sets of linked customers, each sorted by id.</summary>
     public string[][] Sets() =>
     [
         .. _members.Values.GroupBy(member => member.RingId?.ToString() ?? member.CustomerId)

@@ -3,18 +3,19 @@ using Ecom.Features;
 
 namespace Ecom.Fraud.Rings;
 
-/// <summary>A payment as rings see it: whose it is, when, and what it was made with.</summary>
+/// <summary>The parts of a payment that matter for rings: its customer, time and links.</summary>
 /// <param name="PaymentId">The payment.</param>
 /// <param name="Customer">Its customer.</param>
 /// <param name="At">Event time.</param>
-/// <param name="Links">Its device, card and address, those that are known; at least one.</param>
+/// <param name="Links">The known device, card and address. There is at least one.</param>
 internal sealed record RingPayment(
     string PaymentId, string Customer, DateTimeOffset At, IReadOnlyList<EntityKey> Links)
 {
-    // The surest first: whoever is full or too far away by one may be reached by another.
+    // Most reliable first. A customer who is out of reach through one link (full or expired) may be reached through
+    // another.
     private static readonly EntityKind[] _kinds = [EntityKind.Device, EntityKind.Card, EntityKind.Ip];
 
-    /// <summary>Null if the payment has no customer, or nothing that could tie it to others.</summary>
+    /// <summary>Returns null if the payment has no customer or nothing that could link it to others.</summary>
     public static RingPayment? Of(PaymentAttempted payment, RingOptions options)
     {
         if (payment.CustomerId is not { } customer)

@@ -2,49 +2,54 @@ using Ecom.Fraud.Payments;
 
 namespace Ecom.Fraud.Rings;
 
-/// <summary>What a payment does to the rings: weighted union of the sets that its links tie together.</summary>
+/// <summary>
+/// The changes that a payment makes to the rings: a weighted union of the sets that its links connect.
+/// </summary>
 /// <remarks>
 /// <para>
-/// Every customer holds its ring, so finding is one look; of the rings that a payment unites the largest, of equals the
-/// oldest, keeps its id and the others' customers are written again. A customer is so at most log₂(n) times: n
-/// customers cost O(n log n) (Hopcroft and Ullman, "Set Merging Algorithms", 1973), and the id of a campaign stays.
+/// Every customer stores its ring id, so a find is one lookup. When a payment merges rings, the largest (or the oldest
+/// of equal size) keeps its id and the other rings' customers are rewritten. A customer is rewritten at most log₂(n)
+/// times, so n customers cost O(n log n) (Hopcroft and Ullman, "Set Merging Algorithms", 1973), and a campaign keeps
+/// its id.
 /// </para>
-/// <para>Pure: equal surroundings give an equal plan, whatever their order.</para>
+/// <para>
+/// The plan depends only on the neighbourhood, not on the order of its items.
+/// </para>
 /// </remarks>
 internal sealed record RingPlan
 {
     public required RingPayment Payment { get; init; }
 
-    /// <summary>By link of the payment: whether it holds the customer in the ring.</summary>
+    /// <summary>For each link of the payment, whether it connects the customer to the ring.</summary>
     public required IReadOnlyList<bool> Binds { get; init; }
 
-    /// <summary>The ring that the payment's customer is in after it; null if it is tied to nobody.</summary>
+    /// <summary>The customer's ring after the payment, or null if the customer is not linked to anyone.</summary>
     public required Guid? RingId { get; init; }
 
-    /// <summary>Rings that go into it.</summary>
+    /// <summary>The rings that are merged into this one.</summary>
     public required IReadOnlyList<Guid> Absorbed { get; init; }
 
-    /// <summary>Customers that were in no ring and are in this one after it.</summary>
+    /// <summary>The customers who were in no ring and join this one.</summary>
     public required IReadOnlyList<string> Joining { get; init; }
 
-    /// <summary>All its customers after it; the payment's own as it was before.</summary>
+    /// <summary>All members after the payment. The payment's customer has its state from before the payment.</summary>
     public required IReadOnlyList<RingMember> Members { get; init; }
 
-    /// <summary>Whether what the payment was made with ties it to another customer of the ring.</summary>
+    /// <summary>Whether the payment's device, card or address links it to another customer of the ring.</summary>
     public required bool IsTied { get; init; }
 
-    /// <summary>Whether anybody comes into another ring by it.</summary>
+    /// <summary>Whether any customer's ring changes.</summary>
     public bool Changes => Absorbed.Count > 0 || Joining.Count > 0;
 
-    /// <summary>What it does to rings: formed, grown or merged; null if nothing.</summary>
+    /// <summary>The kind of change: formed, grown or merged. Null if nothing changes.</summary>
     public string? Change => Absorbed.Count > 0 ? "merged"
         : Joining.Count == 0 ? null
         : Joining.Count == Members.Count ? "formed" : "grown";
 
-    /// <summary>Plans.</summary>
+    /// <summary>Computes the plan for a payment.</summary>
     /// <param name="payment">The payment.</param>
-    /// <param name="around">What is stored around it.</param>
-    /// <param name="options">Limits.</param>
+    /// <param name="around">The stored edges and members near the payment.</param>
+    /// <param name="options">The ring limits.</param>
     public static RingPlan Of(RingPayment payment, RingSurroundings around, RingOptions options)
     {
         var own = around.Find(payment.Customer)

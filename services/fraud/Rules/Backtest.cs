@@ -5,29 +5,29 @@ using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>A payment of the past, with what was known of it then and what is known now.</summary>
+/// <summary>A past payment with its label at the chosen time and its current label.</summary>
 internal sealed record PastPayment
 {
     public required string PaymentId { get; init; }
 
     public required DateTimeOffset AttemptedAt { get; init; }
 
-    /// <summary>Minor units of the base currency.</summary>
+    /// <summary>The amount in minor units of the base currency.</summary>
     public required long BaseAmount { get; init; }
 
     public required PaymentFacts Facts { get; init; }
 
-    /// <summary>What was decided.</summary>
+    /// <summary>The decision that was made.</summary>
     public required FraudDecision Decision { get; init; }
 
-    /// <summary>What a label said that had arrived by then; null if none had.</summary>
+    /// <summary>The label that had arrived by the chosen time, or null if there was none.</summary>
     public required bool? FraudThen { get; init; }
 
-    /// <summary>What the newest label says; null if there is none.</summary>
+    /// <summary>The latest label, or null if there is none.</summary>
     public required bool? FraudNow { get; init; }
 }
 
-/// <summary>Counts what a version of a rule would have done to payments of the past.</summary>
+/// <summary>Accumulates the results that a rule version would have had on past payments.</summary>
 internal sealed class Backtest(NamedRule rule)
 {
     private const int MostSamples = 20;
@@ -43,12 +43,12 @@ internal sealed class Backtest(NamedRule rule)
     private long _heldAmount;
     private long _withoutSet;
 
-    /// <summary>How many payments were looked at.</summary>
+    /// <summary>The number of payments evaluated.</summary>
     public long Payments => _payments;
 
-    /// <summary>Looks at a payment.</summary>
+    /// <summary>Evaluates a payment and adds it to the totals.</summary>
     /// <param name="payment">The payment.</param>
-    /// <param name="decidedBy">The rules that decided it; null if they were not kept.</param>
+    /// <param name="decidedBy">The rule set that made the decision, or null if it was not stored.</param>
     public void Add(PastPayment payment, RuleSet? decidedBy)
     {
         var holds = _condition.Holds(RuleSchema.SlotsOf(payment.Facts).ViewFor(_condition));
@@ -84,7 +84,6 @@ internal sealed class Backtest(NamedRule rule)
         }
     }
 
-    /// <summary>What was counted.</summary>
     public BacktestResult ToResult() => new()
     {
         Payments = _payments,
@@ -109,8 +108,7 @@ internal sealed class Backtest(NamedRule rule)
         }
     }
 
-    // The rules of that time, with this version in place of the one that was active, or in addition; the model said
-    // what it said.
+    // Uses the rule set of that time with this version replacing or added to it. The stored model prediction is reused.
     private FraudDecision? DecideBy(RuleSet? decidedBy, PastPayment payment)
     {
         if (decidedBy is null)
@@ -128,20 +126,20 @@ internal sealed class Backtest(NamedRule rule)
     }
 }
 
-/// <summary>A payment to look at.</summary>
+/// <summary>An example payment from a back-test.</summary>
 internal sealed record BacktestSample
 {
     public required string PaymentId { get; init; }
 
     public required DateTimeOffset AttemptedAt { get; init; }
 
-    /// <summary>Whether the condition holds for it.</summary>
+    /// <summary>Whether the condition matches the payment.</summary>
     public required bool Held { get; init; }
 
-    /// <summary>What was decided.</summary>
+    /// <summary>The decision that was made.</summary>
     public required FraudDecision Decision { get; init; }
 
-    /// <summary>What would have been decided; null if the rules of that time were not kept.</summary>
+    /// <summary>The decision that would have been made, or null if the rule set of that time was not stored.</summary>
     public required FraudDecision? WouldBe { get; init; }
 
     /// <summary>Whether it is known to be fraud today. Null if it has no label.</summary>

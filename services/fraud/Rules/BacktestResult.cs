@@ -2,41 +2,41 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>What a version of a rule would have done.</summary>
+/// <summary>The results that a rule version would have had on past payments.</summary>
 internal sealed record BacktestResult
 {
-    /// <summary>Payments of the time.</summary>
+    /// <summary>The number of payments in the period.</summary>
     public required long Payments { get; init; }
 
-    /// <summary>Payments that its condition holds for.</summary>
+    /// <summary>The number of payments that the condition matches.</summary>
     public required long Held { get; init; }
 
-    /// <summary>Their amounts, minor units of the base currency.</summary>
+    /// <summary>The total amount of the matched payments, in minor units of the base currency.</summary>
     public required long HeldAmount { get; init; }
 
-    /// <summary>By the labels that had arrived by <c>knownAt</c>.</summary>
+    /// <summary>The counts based on the labels that had arrived by <c>knownAt</c>.</summary>
     public required LabelCounts KnownThen { get; init; }
 
-    /// <summary>By the labels that have arrived by now.</summary>
+    /// <summary>The counts based on the current labels.</summary>
     public required LabelCounts KnownNow { get; init; }
 
-    /// <summary>Decisions that would have been others, had this version been in force.</summary>
+    /// <summary>The decisions that would have been different if this version had been active.</summary>
     public required IReadOnlyList<DecisionChange> Changes { get; init; }
 
-    /// <summary>Payments whose rules of that time were not kept: they have no part in the changes.</summary>
+    /// <summary>The number of payments whose rule set was not stored. They are not included in the changes.</summary>
     public required long WithoutRules { get; init; }
 
     /// <summary>
-    /// Features of the rule that didn't exist yet when some payments were decided, with the number of those payments.
-    /// No condition on such a feature holds for them.
+    /// The rule's features that did not exist yet when some payments were assessed, with the number of those payments.
+    /// Conditions on such a feature never match them.
     /// </summary>
     public IReadOnlyDictionary<string, long> NotStored { get; init; } = new Dictionary<string, long>();
 
-    /// <summary>The first payments that it holds for or that would have been decided otherwise.</summary>
+    /// <summary>The first payments that match or whose decision would have changed.</summary>
     public required IReadOnlyList<BacktestSample> Samples { get; init; }
 }
 
-/// <summary>Payments whose decision would have been another.</summary>
+/// <summary>The payments whose decision would have changed from one value to another.</summary>
 internal sealed record DecisionChange
 {
     /// <summary>The decision that was made.</summary>
@@ -48,16 +48,16 @@ internal sealed record DecisionChange
     /// <summary>The number of payments.</summary>
     public long Payments { get; init; }
 
-    /// <summary>Of those, known fraud by now.</summary>
+    /// <summary>The number of these payments that are now labelled as fraud.</summary>
     public long Frauds { get; init; }
 
-    /// <summary>Of those, known as genuine by now.</summary>
+    /// <summary>The number of these payments that are now labelled as genuine.</summary>
     public long Genuine { get; init; }
 
-    /// <summary>Of those, nothing is known yet.</summary>
+    /// <summary>The number of these payments that have no label yet.</summary>
     public long Unlabelled { get; init; }
 
-    /// <summary>Minor units of the base currency.</summary>
+    /// <summary>The total amount, in minor units of the base currency.</summary>
     public long Amount { get; init; }
 
     public DecisionChange With(PastPayment payment) => this with
@@ -70,19 +70,21 @@ internal sealed record DecisionChange
     };
 }
 
-/// <summary>What labels say.</summary>
+/// <summary>Counts of payments by label in a back-test.</summary>
 internal sealed record LabelCounts
 {
-    /// <summary>Payments labelled as fraud, held or not.</summary>
+    /// <summary>The number of payments labelled as fraud, whether matched or not.</summary>
     public long Frauds { get; init; }
 
-    /// <summary>Frauds that the condition holds for.</summary>
+    /// <summary>The number of frauds that the condition matches.</summary>
     public long Caught { get; init; }
 
-    /// <summary>Payments that it holds for and that are labelled as genuine; see <see cref="Unlabelled"/>.</summary>
+    /// <summary>
+    /// The number of matched payments that are labelled as genuine. See also <see cref="Unlabelled"/>.
+    /// </summary>
     public long FalsePositives { get; init; }
 
-    /// <summary>Payments that it holds for and of which nothing is known yet: each may be a false positive.</summary>
+    /// <summary>The number of matched payments that have no label yet. Each may be a false positive.</summary>
     public long Unlabelled { get; init; }
 
     public LabelCounts With(bool? fraud, bool holds) => this with

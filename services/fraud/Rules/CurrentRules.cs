@@ -9,8 +9,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Fraud.Rules;
 
 /// <summary>
-/// Rules and lists in the memory of each replica: looked for each second by their newest change, taken over as a whole,
-/// so that one payment never sees two versions.
+/// Caches the rules and lists on each replica and polls for changes every second. The snapshot is replaced atomically,
+/// so a payment never sees two versions.
 /// </summary>
 internal sealed partial class CurrentRules(
     RuleChanges changes,
@@ -24,10 +24,10 @@ internal sealed partial class CurrentRules(
 {
     private volatile RulesSnapshot? _now;
 
-    /// <summary>What holds now.</summary>
-    public RulesSnapshot Now => _now ?? throw new InvalidOperationException("The rules have not been read yet.");
+    /// <summary>The current snapshot.</summary>
+    public RulesSnapshot Now => _now ?? throw new InvalidOperationException("The rules have not been loaded yet.");
 
-    /// <summary>Takes the configuration over and reads, before the first payment is judged.</summary>
+    /// <summary>Applies the configured rules and loads the snapshot before the first payment is assessed.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         await FollowAsync(cancellationToken);
@@ -75,7 +75,7 @@ internal sealed partial class CurrentRules(
         };
     }
 
-    // A rule can outlive a feature that it names: it must not stop the others.
+    // A rule may use a feature that no longer exists. It must not prevent the other rules from running.
     private bool IsUsable(StoredRule rule)
     {
         var problems = rule.ToNamed().Rule.Problems(out _);
@@ -87,28 +87,28 @@ internal sealed partial class CurrentRules(
         return problems.Count == 0;
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Version} is in force: {Count} rules")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Version} is active: {Count} rules")]
     private partial void LogInForce(string version, int count);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Rule {Code} version {Version} is left out: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "Rule {Code} version {Version} is skipped: {Reason}")]
     private partial void LogUnusable(string code, int version, string reason);
 }
 
-/// <summary>Rules and lists at one moment.</summary>
+/// <summary>A snapshot of the rules and lists.</summary>
 internal sealed record RulesSnapshot
 {
-    /// <summary>Number of the newest change that it holds.</summary>
+    /// <summary>The position of the latest change that the snapshot includes.</summary>
     public required long Change { get; init; }
 
-    /// <summary>The rules in force.</summary>
+    /// <summary>The active rules.</summary>
     public required RuleSet Active { get; init; }
 
-    /// <summary>The rules that are judged by without effect.</summary>
+    /// <summary>The shadow rules, which are evaluated but do not affect decisions.</summary>
     public required IReadOnlyList<ShadowRule> Shadows { get; init; }
 
     public required ListIndex Lists { get; init; }
 
-    /// <summary>The shadow rules that hold for a payment, as code@version.</summary>
+    /// <summary>Returns the shadow rules that match a payment, as code@version.</summary>
     public IReadOnlyList<string> ShadowsOf(PaymentFacts facts)
     {
         if (Shadows.Count == 0)

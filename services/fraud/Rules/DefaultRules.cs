@@ -3,35 +3,38 @@ using Ecom.ServiceDefaults.Tables;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>The rules of a shop that configures none.</summary>
+/// <summary>The default fraud rules.</summary>
 /// <remarks>
-/// A device, connection, home or parcel locker that many share is no evidence by itself: offices, families and shops
-/// are like that. What tells is that strangers pay with few cards, from abroad, or faster than people do.
+/// A shared device, connection, home or parcel locker is not evidence in itself, because offices, families and stores
+/// share them too. The signals are unrelated customers who pay with few cards, from abroad, or faster than a person
+/// would.
 /// </remarks>
 internal static class DefaultRules
 {
-    // Euros.
+    // Amounts in euros.
     private const long NotCheapAmount = 100;
     private const long DearAmount = 200;
     private const long VeryDearAmount = 300;
 
-    // Of three customers two cards at most.
+    // At most two cards for every three customers.
     private const string FewCards = "ring_cards_with_this * 3 <= ring_customers_with_this * 2";
 
     private const string FewCardsOrAbroad = $"({FewCards} or {PaymentVector.CardCountryDiffers} >= 1)";
 
-    // People who live together have one address, and the bill goes there too.
+    // Members of a household share one address and also use it for billing.
     private const string NoHousehold =
         "(coalesce(address_customers_30d_with_this, 1) <= 1 or shipping_address_differs_from_billing >= 1)";
 
-    // Many shops send only the countries of bill and goods.
+    // Many shops send only the billing and shipping countries.
     private const string GoodsElsewhere =
         $"coalesce(shipping_address_differs_from_billing, {PaymentVector.ShippingCountryDiffers}) >= 1";
 
-    // A new customer or a guest, with a card that was never used here.
+    // A new customer or guest with a card that has not been used in this shop.
     private const string Stranger = $"{PaymentVector.NewCustomer} >= 1 and card_payments_30d <= 0";
 
-    /// <summary>What rules are evidence of: of those that say the same only the strongest counts.</summary>
+    /// <summary>
+    /// The evidence group of each rule. Within a group, only the strongest matching rule adds to the score.
+    /// </summary>
     public static IReadOnlyDictionary<string, string> Evidence { get; } = new (string Of, string[] Rules)[]
     {
         ("known frauds",
@@ -49,14 +52,13 @@ internal static class DefaultRules
         ("goods elsewhere", ["account_takeover", "card_abroad_goods_elsewhere", "dear_goods_elsewhere"]),
     }.SelectMany(group => group.Rules, (group, rule) => KeyValuePair.Create(rule, group.Of)).ToDictionary();
 
-    /// <param name="euro">What a euro is worth in the shop's currency, in minor units.</param>
+    /// <param name="euro">The value of one euro in minor units of the shop's currency.</param>
     public static Dictionary<string, RuleOptions> Make(long euro = 100) => new(
         [.. OfKnownFrauds(), .. OfTries(euro), .. OfSharing(), .. OfPlaces(euro), .. OfThePayment(euro)],
         StringComparer.Ordinal);
 
     /// <summary>
-    /// The configured rules of a shop: a default condition that the configuration left alone names amounts that are
-    /// worth as much in the shop's currency.
+    /// Returns the configured rules, with the amounts in unchanged default conditions converted to the shop's currency.
     /// </summary>
     public static Dictionary<string, RuleOptions> In(
         string currency, IReadOnlyDictionary<string, RuleOptions> configured)
@@ -69,7 +71,7 @@ internal static class DefaultRules
                 : rule.Value);
     }
 
-    // One fraud can be a mistake, and an account or a device that was misused goes back to its owner; a card does not.
+    // A single fraud label can be wrong, and a misused account or device returns to its owner. A stolen card does not.
     private static Dictionary<string, RuleOptions> OfKnownFrauds() => new()
     {
         ["card_known_fraud"] = Rule("card_frauds_30d >= 1", 0.8,
@@ -94,7 +96,7 @@ internal static class DefaultRules
             "The card was tried {value} times within the last hour."),
         ["card_velocity_1d"] = Rule("card_payments_1d >= 8", 0.4,
             "The card was tried {value} times within the last day."),
-        // Three times a code is mistyped.
+        // Three failures can be a mistyped security code.
         ["card_failures_1h"] = Rule("card_failures_1h >= 4", 0.6,
             "The card was refused {value} times within the last hour."),
         ["customer_velocity_1d"] = Rule("customer_payments_1d >= 8", 0.3,
@@ -109,7 +111,7 @@ internal static class DefaultRules
             $"network_failures_1h >= 5 and network_failures_1h * 2 >= network_payments_1h and {Stranger}", 0.6,
             "{value} payments from this internet network were refused by the banks within the last hour.",
             RuleAction.Review),
-        // If the banks refuse dear payments too, something is out of order.
+        // If large payments are declined too, the cause is an outage rather than card testing.
         ["shop_card_testing"] = Rule(
             "shop_small_failures_10m >= 8 and shop_small_failures_10m * 3 >= shop_small_payments_10m"
             + " and (shop_failures_10m - shop_small_failures_10m) * 4 <= shop_payments_10m - shop_small_payments_10m"
@@ -133,7 +135,7 @@ internal static class DefaultRules
             + $" and {FewCardsOrAbroad} and {NoHousehold}", 0.6,
             "{value} customers used the device within 7 days, and pay with few cards or, this time, from abroad.",
             RuleAction.Review),
-        // The tablet of a shop serves regular customers too.
+        // A store's tablet is also used by regular customers.
         ["device_accounts"] = Rule(
             "device_customers_7d_with_this >= 5 and ring_new_customers_7d_with_this >= ring_customers_with_this"
             + $" and {NoHousehold}", 0.5,
@@ -163,7 +165,8 @@ internal static class DefaultRules
             "{value} cards were tried from this internet connection within an hour."),
         ["ip_customers_1d"] = Rule("ip_customers_1d_with_this >= 8", 0.25,
             "{value} customers came from this internet connection within a day."),
-        // Parcel lockers and offices take in parcels of many, but seldom dear ones for one stranger after the other.
+        // Parcel lockers and offices receive parcels for many people, but rarely expensive ones for a series of new
+        // customers.
         ["address_cards_7d"] = Rule(
             $"address_cards_7d_with_this >= 3 and amount >= {DearAmount * euro}"
             + $" and {GoodsElsewhere} and {Stranger}", 0.6,
@@ -175,7 +178,7 @@ internal static class DefaultRules
     {
         ["amount_unusual"] = Rule($"{PaymentVector.AmountOverHabit} >= 5 and customer_payments_365d >= 3", 0.4,
             "The amount is {value} times what the customer usually pays."),
-        // People who buy clothes send half of them back.
+        // Clothing customers commonly return half of what they buy.
         ["refund_abuse"] = Rule("customer_refunds_365d >= 3 and customer_refund_share_365d >= 0.9", 0.5,
             "{value} refunds within a year: the customer returned nearly everything.", RuleAction.Review),
         ["account_takeover"] = Rule(

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>Refuses a start with rules that could not work, and says which.</summary>
+/// <summary>Validates the fraud settings and configured rules at startup.</summary>
 internal sealed class FraudOptionsCheck : IValidateOptions<FraudOptions>
 {
     private static readonly TimeSpan _training = TimeSpan.FromDays(7);
@@ -17,7 +17,7 @@ internal sealed class FraudOptionsCheck : IValidateOptions<FraudOptions>
 
         if (options.Model.MaxAge <= options.LabelMaturity + _training)
         {
-            failures.Add("Fraud:Model:MaxAge must be a week more than Fraud:LabelMaturity at least: a model learns "
+            failures.Add("Fraud:Model:MaxAge must exceed Fraud:LabelMaturity by more than a week: a model learns "
                 + "from payments whose labels have matured.");
         }
 

@@ -3,12 +3,12 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>Finds comparisons that no number of a payment can meet, alone or together.</summary>
+/// <summary>Finds numeric comparisons that no payment can satisfy, alone or in combination.</summary>
 internal static class NumberMatching
 {
     private const string Code = "never-matches";
 
-    /// <summary>What the parts of a rule ask of numbers that payments never have.</summary>
+    /// <summary>Returns a diagnostic for each part of a rule that requires an impossible value.</summary>
     public static IEnumerable<Diagnostic> Problems(IEnumerable<Expression> parts)
     {
         foreach (var part in parts)
@@ -25,7 +25,7 @@ internal static class NumberMatching
         }
     }
 
-    // The first comparison that leaves no number for those before it.
+    // Finds the first comparison that contradicts the ones before it.
     private static Diagnostic? Contradiction(Junction all)
     {
         var ranges = new Dictionary<string, Range>();
@@ -44,7 +44,7 @@ internal static class NumberMatching
         return null;
     }
 
-    /// <summary>A feature compared with a number.</summary>
+    /// <summary>A comparison of a feature with a constant.</summary>
     private sealed record Bound(string Feature, ComparisonOperator Operator, double Number, SourceSpan Place)
     {
         public static Bound? Of(Expression part) => part switch
@@ -74,17 +74,17 @@ internal static class NumberMatching
         };
     }
 
-    /// <summary>The numbers that are possible, from the least to the greatest.</summary>
+    /// <summary>An interval of possible values.</summary>
     private sealed record Range(double Least, double Most, string Words = "")
     {
-        // Whether the ends themselves are possible.
+        // Whether the bounds are inclusive.
         private bool HasLeast { get; init; } = true;
 
         private bool HasMost { get; init; } = true;
 
         public static Range Any { get; } = new(double.NegativeInfinity, double.PositiveInfinity);
 
-        /// <summary>What a feature can be, by its unit.</summary>
+        /// <summary>Returns the possible range of a feature, based on its unit.</summary>
         public static Range Of(string feature) => FeatureWords.Meaning(feature, "").Unit switch
         {
             "0 or 1" => new(0, 1, "0 or 1"),
@@ -105,7 +105,7 @@ internal static class NumberMatching
             _ => true,
         };
 
-        /// <summary>What is left of it by a comparison.</summary>
+        /// <summary>Returns the intersection of the range with a comparison.</summary>
         public Range Within(Bound bound)
         {
             var (isLower, isUpper) = (

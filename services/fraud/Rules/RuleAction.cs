@@ -2,19 +2,22 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>What a rule that holds does besides adding its weight: allow goes before block before review.</summary>
+/// <summary>
+/// The action that a matching rule takes in addition to adding its weight. Allow overrides block, and block overrides
+/// review.
+/// </summary>
 [JsonConverter(typeof(JsonStringEnumConverter<RuleAction>))]
 internal enum RuleAction
 {
-    /// <summary>Nothing: the score decides.</summary>
+    /// <summary>No action. The score decides.</summary>
     Score,
 
-    /// <summary>A person looks at the payment, or it is refused.</summary>
+    /// <summary>The payment is sent to review, unless it is blocked.</summary>
     Review,
 
-    /// <summary>The payment is refused.</summary>
+    /// <summary>The payment is blocked.</summary>
     Block,
 
-    /// <summary>The payment passes, whatever else holds.</summary>
+    /// <summary>The payment is allowed, regardless of other rules.</summary>
     Allow,
 }

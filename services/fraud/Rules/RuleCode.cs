@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>How rules and lists are named.</summary>
+/// <summary>Validates rule codes and list names.</summary>
 internal static partial class RuleCode
 {
     public const string Wanted =

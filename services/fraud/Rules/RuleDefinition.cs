@@ -4,7 +4,7 @@ using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>What a rule says; a version of a rule never changes it.</summary>
+/// <summary>The content of a rule version. It never changes once the version is created.</summary>
 internal sealed record RuleDefinition
 {
     private const int LongestText = 500;
@@ -12,16 +12,16 @@ internal sealed record RuleDefinition
     /// <summary>The condition, as written.</summary>
     public required string When { get; init; }
 
-    /// <summary>How much suspicion it adds, from 0 to 1.</summary>
+    /// <summary>The rule's contribution to the risk score, from 0 to 1.</summary>
     public required double Weight { get; init; }
 
-    /// <summary>What it does besides.</summary>
+    /// <summary>The additional action when the rule matches.</summary>
     public required RuleAction Action { get; init; }
 
-    /// <summary>One sentence for people.</summary>
+    /// <summary>A one-sentence explanation for analysts.</summary>
     public required string Text { get; init; }
 
-    /// <summary>What is wrong, by field; empty if nothing.</summary>
+    /// <summary>Compiles the rule and returns the validation errors by field. Empty if the rule is valid.</summary>
     public Dictionary<string, string[]> Problems(out CompiledRule? compiled)
     {
         var problems = new Dictionary<string, string[]>();
@@ -35,10 +35,10 @@ internal sealed record RuleDefinition
             problems.TryAdd("when", ["It contains the character U+0000."]);
         }
 
-        // A weight of nothing makes sense for a rule that acts.
+        // A weight of zero is meaningful for a rule that has an action.
         if (!(Weight <= 1 && (Action == RuleAction.Score ? Weight > 0 : Weight >= 0)))
         {
-            problems["weight"] = ["Must be above 0 and at most 1; 0 too, if the rule has an action."];
+            problems["weight"] = ["Must be above 0 and at most 1. A rule with an action may also have 0."];
         }
 
         if (!Enum.IsDefined(Action))
@@ -48,24 +48,24 @@ internal sealed record RuleDefinition
 
         if (string.IsNullOrWhiteSpace(Text) || Text.Length > LongestText)
         {
-            problems["text"] = [$"It needs a text that people can read, of at most {LongestText} characters."];
+            problems["text"] = [$"Required: an explanation of at most {LongestText} characters."];
         }
 
         return problems;
     }
 }
 
-/// <summary>A rule with its name, as rule sets hold it.</summary>
+/// <summary>A rule with its code and version.</summary>
 internal sealed record NamedRule
 {
     public required string Code { get; init; }
 
-    /// <summary>Its version; 0 for what a list does by itself.</summary>
+    /// <summary>The rule's version, or 0 for the action of a list.</summary>
     public required int Version { get; init; }
 
     public required RuleDefinition Rule { get; init; }
 
-    /// <summary>As decisions name a shadow rule that held.</summary>
+    /// <summary>The name that decisions use for a matching shadow rule: code@version.</summary>
     public string Name => $"{Code}@{Version}";
 
     /// <summary>Creates the rule that applies a list's own action.</summary>

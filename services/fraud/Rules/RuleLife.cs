@@ -1,12 +1,12 @@
 namespace Ecom.Fraud.Rules;
 
-/// <summary>Which state may follow which: pure, so that storage only writes what comes out.</summary>
+/// <summary>The state transitions of rule versions. They have no side effects: the caller stores the result.</summary>
 internal static class RuleLife
 {
-    /// <summary>Author and approver of rules that stand in the configuration.</summary>
+    /// <summary>The author and approver of rules that come from the configuration.</summary>
     public const string Configuration = "configuration";
 
-    /// <summary>A first version, as a draft.</summary>
+    /// <summary>Creates the first version of a rule as a draft.</summary>
     public static StoredRule Draft(
         string code, RuleDefinition definition, string? note, string author, DateTimeOffset now) => new()
         {
@@ -27,12 +27,12 @@ internal static class RuleLife
             RetiredBy = null,
         };
 
-    /// <summary>Puts a version in force; the one that was retires.</summary>
-    /// <param name="versions">All of the rule.</param>
-    /// <param name="rule">The one that is meant.</param>
-    /// <param name="approver">Who approves it: another than who wrote it.</param>
-    /// <param name="mayApproveOwn">Whether nobody else could.</param>
-    /// <param name="now">When.</param>
+    /// <summary>Activates a version and retires the previously active one.</summary>
+    /// <param name="versions">All versions of the rule.</param>
+    /// <param name="rule">The version to activate.</param>
+    /// <param name="approver">The approving client, which must differ from the author.</param>
+    /// <param name="mayApproveOwn">Whether the author may approve, because there is no other client.</param>
+    /// <param name="now">The current time.</param>
     public static RuleMove Activate(
         IReadOnlyList<StoredRule> versions,
         StoredRule rule,
@@ -42,15 +42,15 @@ internal static class RuleLife
     {
         if (rule.State == "active")
         {
-            return RuleMove.Refused("It is active.");
+            return RuleMove.Refused("The version is already active.");
         }
 
         return rule.Author == approver && !mayApproveOwn
-            ? RuleMove.Refused($"'{approver}' wrote it: another client of the scope fraud must approve it.")
+            ? RuleMove.Refused($"'{approver}' wrote it: another client with the fraud scope must approve it.")
             : new RuleMove("activated", [.. Retired(versions, approver, now), Active(rule, approver, now)]);
     }
 
-    /// <summary>Lets a version be judged by without effect; another one that was returns to the drafts.</summary>
+    /// <summary>Puts a version in shadow mode. The previous shadow version becomes a draft again.</summary>
     public static RuleMove Shadow(IReadOnlyList<StoredRule> versions, StoredRule rule, DateTimeOffset now) =>
         rule.State is "active" or "shadow"
             ? RuleMove.Refused($"It is {(rule.State == "active" ? "active" : "in the shadow")}.")
@@ -61,26 +61,26 @@ internal static class RuleLife
                     rule with { State = "shadow", ShadowAt = now },
                 ]);
 
-    /// <summary>Takes a version out.</summary>
+    /// <summary>Retires a version.</summary>
     public static RuleMove Retire(StoredRule rule, string by, DateTimeOffset now) => rule.State == "retired"
-        ? RuleMove.Refused("It is retired.")
+        ? RuleMove.Refused("The version is already retired.")
         : new RuleMove("retired", [rule with { State = "retired", RetiredAt = now, RetiredBy = by }]);
 
-    /// <summary>
-    /// Puts the newest earlier version in force that was once active. Nobody needs to approve what was approved.
-    /// </summary>
+    /// <summary>Reactivates the latest earlier version that was once active. It needs no new approval.</summary>
     public static RuleMove RollBack(
         IReadOnlyList<StoredRule> versions, StoredRule active, string by, DateTimeOffset now)
     {
         var earlier = versions.FirstOrDefault(
             rule => rule.Version < active.Version && rule.ActivatedAt is not null);
         return earlier is null
-            ? RuleMove.Refused("No earlier version of it was ever active: retire it instead.")
+            ? RuleMove.Refused("No earlier version was ever active: retire it instead.")
             : new RuleMove("rolled back", [.. Retired(versions, by, now), Active(earlier, earlier.Approver, now)]);
     }
 
-    /// <summary>What becomes of a rule's versions when the service starts with it in its configuration.</summary>
-    /// <remarks>Once a person activated a version, or took one out, the rule is the team's: drafts come only.</remarks>
+    /// <summary>Returns the versions that change when the service starts with the rule in its configuration.</summary>
+    /// <remarks>
+    /// Once a person has activated or retired a version, the team owns the rule and the configuration only adds drafts.
+    /// </remarks>
     public static IEnumerable<StoredRule> TakeOver(
         string code, RuleOptions configured, IReadOnlyList<StoredRule> versions, DateTimeOffset now)
     {
@@ -121,10 +121,10 @@ internal static class RuleLife
             .Select(rule => rule with { State = "retired", RetiredAt = now, RetiredBy = by });
 }
 
-/// <summary>What a change does to the versions of a rule.</summary>
-/// <param name="Change">Its name: activated, shadowed, retired, rolled back.</param>
-/// <param name="Changed">The versions that change, in the order of writing.</param>
-/// <param name="Refusal">Why nothing changes; null if something does.</param>
+/// <summary>The effect of a state transition on the versions of a rule.</summary>
+/// <param name="Change">The name of the change: activated, shadowed, retired or rolled back.</param>
+/// <param name="Changed">The changed versions, in the order in which to write them.</param>
+/// <param name="Refusal">The reason why the transition was rejected, or null if it was not.</param>
 internal sealed record RuleMove(string Change, IReadOnlyList<StoredRule> Changed, string? Refusal = null)
 {
     public static RuleMove Refused(string why) => new("", [], why);

@@ -7,17 +7,19 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>Finds what no payment can match in a rule that is rightly written: its author believes in it.</summary>
+/// <summary>
+/// Finds conditions in a valid rule that no payment can match, which its author would otherwise rely on.
+/// </summary>
 internal static partial class RuleMatching
 {
     private const string Code = "never-matches";
 
     /// <summary>
-    /// Texts and numbers that no payment carries, and lists that are not there or hold values of another kind.
+    /// Returns diagnostics for values that no payment can have, and for lists that are missing or of the wrong kind.
     /// </summary>
     /// <param name="rule">The rule.</param>
-    /// <param name="lists">Kinds of values by the names of lists.</param>
-    /// <param name="events">The shop's own events that are counted; null if that is not known.</param>
+    /// <param name="lists">The kind of value on each list, by list name.</param>
+    /// <param name="events">The shop's counted events, or null if they are unknown.</param>
     public static IReadOnlyList<Diagnostic> Problems(
         CompiledRule rule, IReadOnlyDictionary<string, string> lists, IReadOnlyCollection<string>? events = null) =>
     [
@@ -27,7 +29,7 @@ internal static partial class RuleMatching
             .OrderBy(problem => problem.Offset),
     ];
 
-    /// <summary>Names in braces that the sentence of a rule would show as they stand.</summary>
+    /// <summary>Returns an error for each unknown placeholder in a rule's reason text.</summary>
     public static IReadOnlyList<string> Problems(string text) =>
     [
         .. Braces().Matches(text).Select(match => match.Groups["name"].Value)
@@ -102,7 +104,7 @@ internal static partial class RuleMatching
             + $"it, and write {feature.Name} in list(\"…\")."
             + (feature.Name == "card" ? " The first digits of a card are card_bin." : ""));
 
-    // Of the goods or of the bill, a country is a country.
+    // Billing and shipping countries are interchangeable, and so are addresses.
     private static string FormOf(string entity) => entity[(entity.LastIndexOf('_') + 1)..] is "country" or "address"
         ? entity[(entity.LastIndexOf('_') + 1)..]
         : entity;

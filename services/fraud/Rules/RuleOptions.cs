@@ -1,23 +1,23 @@
 namespace Ecom.Fraud.Rules;
 
-/// <summary>A rule of the configuration. Its key is its code, which alerts show.</summary>
+/// <summary>A rule in the configuration. Its key is the rule code that alerts show.</summary>
 internal sealed record RuleOptions
 {
-    /// <summary>Whether it is used. Default true.</summary>
+    /// <summary>Whether the rule is used. The default is true.</summary>
     public bool Enabled { get; set; } = true;
 
     /// <summary>The condition, in the rule language. <c>GET /v1/rules</c> lists the features it may use.</summary>
     public string When { get; set; } = "";
 
-    /// <summary>How much suspicion it adds, from 0 to 1: the score is 1 − ∏(1 − weight).</summary>
+    /// <summary>The rule's contribution to the risk score, from 0 to 1. The score is 1 − ∏(1 − weight).</summary>
     public double Weight { get; set; }
 
-    /// <summary>What it does besides. Default: nothing, the score decides.</summary>
+    /// <summary>An additional action when the rule matches. By default there is none and the score decides.</summary>
     public RuleAction Action { get; set; }
 
     /// <summary>
-    /// One sentence for people. <c>{value}</c> and <c>{threshold}</c> are the sides of the first comparison of numbers
-    /// that holds, and the name of a feature in braces is its value.
+    /// A one-sentence explanation for analysts. <c>{value}</c> and <c>{threshold}</c> are replaced with the two sides
+    /// of the first true numeric comparison, and a feature name in braces is replaced with its value.
     /// </summary>
     public string Text { get; set; } = "";
 

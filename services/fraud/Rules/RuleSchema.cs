@@ -5,10 +5,10 @@ using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>The features of payments as the language of rules knows them.</summary>
+/// <summary>Exposes the payment features to the rule language.</summary>
 internal static class RuleSchema
 {
-    /// <summary>Reads and checks rules over payments.</summary>
+    /// <summary>The language that parses and checks payment rules.</summary>
     public static RuleLanguage Language { get; } = new(new FeatureSchema(
     [
         .. PaymentVector.Names.Append(PaymentVector.ModelScore).Append(PaymentVector.ModelAnomaly)
@@ -16,7 +16,7 @@ internal static class RuleSchema
         .. PaymentFacts.TextNames.Select(name => KeyValuePair.Create(name, RuleType.Text)),
     ]));
 
-    /// <summary>The same language with the counts of events that a rule names.</summary>
+    /// <summary>Returns the language extended with the event counts that a rule uses.</summary>
     public static RuleLanguage LanguageOf(IEnumerable<Measure> named)
     {
         Measure[] counts = [.. named.Where(EventCounts.IsCount)];
@@ -27,14 +27,16 @@ internal static class RuleSchema
         ]));
     }
 
-    /// <summary>Whether a feature is stored in a payment's vector; texts and the model's opinion are not.</summary>
+    /// <summary>
+    /// Returns whether a feature is stored in the payment's vector. Text features and model outputs are not.
+    /// </summary>
     public static bool IsOfVector(string name) =>
         name is not (PaymentVector.ModelScore or PaymentVector.ModelAnomaly) && !PaymentFacts.TextNames.Contains(name);
 
-    /// <summary>Facts in the slots of the schema.</summary>
+    /// <summary>Copies the facts into the slots of the default schema.</summary>
     public static FactSlots SlotsOf(PaymentFacts facts) => SlotsOf(facts, Language.Schema);
 
-    /// <summary>Facts in the slots of a schema that begins as that of <see cref="Language"/>.</summary>
+    /// <summary>Copies the facts into the slots of a schema that extends that of <see cref="Language"/>.</summary>
     public static FactSlots SlotsOf(PaymentFacts facts, FeatureSchema schema)
     {
         var slots = new FactSlots(
@@ -42,7 +44,7 @@ internal static class RuleSchema
         var known = 0;
         if (facts.Vector is NamedVector vector && vector.Names.Start == PaymentVector.Shape)
         {
-            // Its names are the first features of the schema, in their order.
+            // The vector's names are the first features of the schema, in the same order.
             known = PaymentVector.Shape.All.Count;
             vector.Values[..known].CopyTo(slots.Numbers);
         }
@@ -74,12 +76,12 @@ internal static class RuleSchema
         : (list, value) => facts.Listed.Contains(new ListHit(list, value));
 }
 
-/// <summary>Facts where compiled rules look for them.</summary>
+/// <summary>Payment facts in the slot layout that compiled rules read.</summary>
 internal sealed record FactSlots(double[] Numbers, string?[] Texts, ListLookup? Lists, PaymentFacts Facts)
 {
     private FeatureVector View => new(Numbers, Texts, Lists);
 
-    /// <summary>The facts as a rule looks for them: one that counts events has slots of its own.</summary>
+    /// <summary>Returns the feature vector for a rule. A rule that counts events has its own slot layout.</summary>
     public FeatureVector ViewFor(CompiledRule rule) =>
         rule.Schema == RuleSchema.Language.Schema ? View : RuleSchema.SlotsOf(Facts, rule.Schema).View;
 }

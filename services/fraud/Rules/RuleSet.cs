@@ -10,14 +10,14 @@ using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>The rules in force at some time, and their judgement of a payment: a pure function of both.</summary>
+/// <summary>An immutable set of rules. Its result depends only on the rules and the payment's facts.</summary>
 internal sealed class RuleSet
 {
     private readonly ReadyRule[] _rules;
     private readonly int _evidenceCount;
     private readonly RuleSetContent _content;
 
-    /// <param name="content">Rules that compile: see <see cref="RuleDefinition.Problems"/>.</param>
+    /// <param name="content">The rules, which must be valid. See <see cref="RuleDefinition.Problems"/>.</param>
     public RuleSet(RuleSetContent content)
     {
         _content = content with
@@ -45,39 +45,39 @@ internal sealed class RuleSet
             SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(_content)))[..12]}";
     }
 
-    /// <summary>Changes with any rule, threshold or feature.</summary>
+    /// <summary>A hash that changes with any rule, threshold or feature.</summary>
     public string Version { get; }
 
-    /// <summary>All that it is made of: <see cref="OfJson"/> makes the same again.</summary>
+    /// <summary>The serialized content, from which <see cref="OfJson"/> recreates the rule set.</summary>
     public string Json { get; }
 
-    /// <summary>The rules that are used: those that allow first, then the strongest.</summary>
+    /// <summary>The rules: allow rules first, then the strongest first.</summary>
     public IReadOnlyList<NamedRule> Rules => _content.Rules;
 
-    /// <summary>ISO 4217 code of the amounts in what rules say.</summary>
+    /// <summary>The ISO 4217 code of the amounts in reason texts.</summary>
     public string? Currency => _content.Currency;
 
-    /// <summary>The score from which a person looks at a payment.</summary>
+    /// <summary>The minimum score at which a payment is sent to review.</summary>
     public double ReviewAt => _content.ReviewAt;
 
-    /// <summary>The weight from which a rule refuses by itself, whatever its action.</summary>
+    /// <summary>The minimum weight at which a single rule blocks a payment, regardless of its action.</summary>
     public double BlockAt => _content.BlockAt;
 
-    /// <summary>A stored set; null if features that it names are no longer there.</summary>
+    /// <summary>Restores a stored rule set. Returns null if it uses features that no longer exist.</summary>
     public static RuleSet? OfJson(string json)
     {
         var content = JsonSerializer.Deserialize<RuleSetContent>(json)!;
         return content.Rules.All(rule => rule.Rule.Problems(out _).Count == 0) ? new RuleSet(content) : null;
     }
 
-    /// <summary>The same set with one rule instead of the one of its code, or in addition.</summary>
+    /// <summary>Returns a copy with the rule added, replacing any rule with the same code.</summary>
     public RuleSet With(NamedRule rule) =>
         new(_content with { Rules = [.. Rules.Where(other => other.Code != rule.Code), rule] });
 
-    /// <summary>Judges a payment.</summary>
+    /// <summary>Evaluates the rules for a payment.</summary>
     /// <remarks>
-    /// Of rules that are evidence of the same only the strongest counts. However much speaks against a payment, it is
-    /// refused only by a rule that says so.
+    /// Within an evidence group, only the strongest matching rule counts. A high score alone never blocks a payment:
+    /// only a blocking rule does.
     /// </remarks>
     public Verdict Judge(PaymentFacts facts)
     {
@@ -93,7 +93,7 @@ internal sealed class RuleSet
                 continue;
             }
 
-            // The strongest comes first.
+            // The rules are sorted, so the strongest of a group comes first.
             innocence *= isCounted[rule.Evidence] ? 1 : 1 - rule.Named.Rule.Weight;
             isCounted[rule.Evidence] = true;
             action = rule.Action > action ? rule.Action : action;
@@ -123,10 +123,10 @@ internal sealed class RuleSet
     };
 }
 
-/// <summary>A rule of a set, compiled, and the reason that it gives when it holds.</summary>
+/// <summary>A compiled rule of a rule set, which builds the reason to report when it matches.</summary>
 internal sealed class ReadyRule
 {
-    // What the sentence to people has in braces besides value and threshold.
+    // The features that the reason text uses as placeholders, besides value and threshold.
     private readonly FeatureSlot[] _named;
     private readonly string? _currency;
     private readonly bool _mayMeasureMoney;
@@ -136,7 +136,7 @@ internal sealed class ReadyRule
         Named = rule;
         Compiled = rule.Rule.Problems(out var compiled).Count == 0 && compiled is not null
             ? compiled
-            : throw new ArgumentException($"The rule {rule.Name} is wrong.", nameof(rule));
+            : throw new ArgumentException($"The rule {rule.Name} is invalid.", nameof(rule));
         _named =
         [
             .. RuleSchema.Language.Schema.Features.Where(feature =>
@@ -148,15 +148,15 @@ internal sealed class ReadyRule
 
     public NamedRule Named { get; }
 
-    /// <summary>Number of what it is evidence of.</summary>
+    /// <summary>The index of the rule's evidence group.</summary>
     public required int Evidence { get; init; }
 
-    /// <summary>What it does, its weight considered.</summary>
+    /// <summary>The effective action, which takes the weight into account.</summary>
     public required RuleAction Action { get; init; }
 
     public CompiledRule Compiled { get; }
 
-    // A rule without a comparison of numbers says 1 of 1: it holds.
+    // A rule without a numeric comparison reports 1 as both value and threshold.
     public FraudReason ReasonFor(FactSlots slots)
     {
         var (value, threshold) = Compiled.Measure(slots.ViewFor(Compiled)) ?? (1, 1);
@@ -174,7 +174,7 @@ internal sealed class ReadyRule
                 StringComparison.Ordinal);
         }
 
-        // jsonb knows no -0.0, and a judgement must be the same when it is read again.
+        // Adding 0.0 removes -0.0, which jsonb cannot store. A result must be identical when it is read back.
         return new FraudReason
         {
             Code = Named.Code,
@@ -188,17 +188,17 @@ internal sealed class ReadyRule
         ? Words.Money(number, _currency!)
         : number.ToString("0.##", CultureInfo.InvariantCulture);
 
-    // A quotient of amounts is none.
+    // A ratio of amounts is not money.
     private bool MeasuresMoney(FactSlots slots) => Compiled.Explain(slots.ViewFor(Compiled)).Conditions
         .FirstOrDefault(one => one is { Holds: true, Value: not null, Threshold: not null })
         is { Features: [var feature] } first
         && Words.IsMoney(feature.Name) && !first.Text.Contains('/', StringComparison.Ordinal);
 }
 
-/// <summary>What a set of rules is made of.</summary>
+/// <summary>The serialized content of a rule set.</summary>
 internal sealed record RuleSetContent
 {
-    /// <summary>Version of the feature definitions.</summary>
+    /// <summary>The version of the feature definitions.</summary>
     public required string Features { get; init; }
 
     public required double ReviewAt { get; init; }
@@ -207,14 +207,16 @@ internal sealed record RuleSetContent
 
     public required IReadOnlyList<NamedRule> Rules { get; init; }
 
-    /// <summary>The shop's base currency, in which reasons name amounts; null in sets of earlier releases.</summary>
+    /// <summary>
+    /// The shop's base currency, used for amounts in reasons. Null in rule sets from earlier releases.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Currency { get; init; }
 
-    /// <summary>What rules are evidence of, by code; a rule that is not named stands for itself.</summary>
+    /// <summary>The evidence group of each rule, by code. A rule that is not listed forms its own group.</summary>
     /// <remarks>
-    /// Null in stored sets of releases where every rule counted and the score alone could refuse: they judge as they
-    /// did.
+    /// Null in rule sets from releases in which every rule counted and the score alone could block. These keep their
+    /// original behaviour.
     /// </remarks>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, string>? Evidence { get; init; }

@@ -1,6 +1,6 @@
 namespace Ecom.Fraud.Rules;
 
-/// <summary>A version of a rule as it is stored.</summary>
+/// <summary>A stored version of a rule.</summary>
 internal sealed record StoredRule
 {
     /// <summary>The rule's unique name.</summary>
@@ -23,26 +23,26 @@ internal sealed record StoredRule
     /// <summary>The reason that is shown when the rule matches.</summary>
     public required string Text { get; init; }
 
-    /// <summary>Why there is this version.</summary>
+    /// <summary>The reason for creating this version.</summary>
     public required string? Note { get; init; }
 
-    /// <summary>Client of the key that drafted it; <c>configuration</c> for rules of the configuration.</summary>
+    /// <summary>The API client that drafted the version, or <c>configuration</c> for a configured rule.</summary>
     public required string Author { get; init; }
 
-    /// <summary>Client of the key that activated it; null if nobody did.</summary>
+    /// <summary>The API client that activated the version, or null if it was never activated.</summary>
     public required string? Approver { get; init; }
 
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>Since when it runs, or last ran, in the shadow.</summary>
+    /// <summary>The time at which the version last entered shadow mode.</summary>
     public required DateTimeOffset? ShadowAt { get; init; }
 
-    /// <summary>When it was last activated; null if it never was.</summary>
+    /// <summary>The time at which the version was last activated, or null if it never was.</summary>
     public required DateTimeOffset? ActivatedAt { get; init; }
 
     public required DateTimeOffset? RetiredAt { get; init; }
 
-    /// <summary>Client of the key that took it out, or activated another version; null while it is in.</summary>
+    /// <summary>The API client that retired the version or activated another one. Null if it is not retired.</summary>
     public required string? RetiredBy { get; init; }
 
     public NamedRule ToNamed() => new()

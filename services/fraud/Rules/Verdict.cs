@@ -2,12 +2,12 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>What rules, or rules and model, say of a payment.</summary>
-/// <param name="Decision">What to do.</param>
-/// <param name="Score">Risk in [0, 1].</param>
-/// <param name="Reasons">The rules that apply, strongest first, equal weights by code.</param>
+/// <summary>The result of evaluating a payment with the rules, or with the rules and the model.</summary>
+/// <param name="Decision">The action to take.</param>
+/// <param name="Score">The risk score, from 0 to 1.</param>
+/// <param name="Reasons">The matching rules, strongest first and then by code.</param>
 internal sealed record Verdict(FraudDecision Decision, double Score, IReadOnlyList<FraudReason> Reasons)
 {
-    /// <summary>A rule that allows holds: it goes before everything.</summary>
+    /// <summary>Whether an allow rule matched, which overrides everything else.</summary>
     public bool IsCleared { get; init; }
 }

@@ -5,13 +5,13 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>Turns a calibrated probability into a decision: what costs least in expectation.</summary>
+/// <summary>Turns a calibrated probability into the decision with the lowest expected cost.</summary>
 /// <remarks>
-/// C. Elkan, "The Foundations of Cost-Sensitive Learning", IJCAI 2001, with costs that depend on the amount. A fraud
-/// of amount a that passes costs its loss L = share · a + fee, a genuine payment that is refused I = share · a + anger;
-/// a look costs its price, misses a share of the frauds, and lets genuine customers wait. The price of a look in
-/// addition to its cost is what the team's last look of a day gains: so the budget is kept by gain, not by first come.
-/// Pure; amounts are minor units of the base currency.
+/// Follows C. Elkan, "The Foundations of Cost-Sensitive Learning", IJCAI 2001, with amount-dependent costs. Allowing a
+/// fraud of amount a costs L = share · a + fee. Blocking a genuine payment costs I = share · a + insult cost. A review
+/// has a fixed cost, misses a share of the frauds, and delays genuine customers. It must also gain more than the review
+/// price, which is the gain of the last review that fits the daily budget, so the budget goes to the highest gains
+/// rather than the first arrivals. Amounts are in minor units of the base currency.
 /// </remarks>
 internal sealed record CostPolicy
 {
@@ -34,31 +34,36 @@ internal sealed record CostPolicy
     public required double ReviewCatches { get; init; }
 
     /// <summary>
-    /// What a genuine customer who must wait costs, as a share of what one who is refused costs. Absent from policies
-    /// of earlier releases, which keep their versions.
+    /// The cost of delaying a genuine payment, as a share of the cost of blocking it. It is absent from policies of
+    /// earlier releases, so their versions do not change.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public double DelayShare { get; init; }
 
-    /// <summary>What a look must gain at least, not negative: 0 while the budget is not used up.</summary>
+    /// <summary>
+    /// The minimum expected gain of a review, in minor units of the base currency. It is 0 while the budget is not
+    /// exhausted.
+    /// </summary>
     public required double ReviewPrice { get; init; }
 
-    /// <summary>Changes with any number.</summary>
+    /// <summary>A hash that changes with any of the values.</summary>
     [JsonIgnore]
     public string Version => $"costs-{Convert.ToHexStringLower(
         SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(this)))[..12]}";
 
-    /// <summary>What costs least.</summary>
-    /// <param name="score">Probability of fraud, 0 to 1.</param>
-    /// <param name="amount">What is paid, not negative.</param>
+    /// <summary>Returns the decision with the lowest expected cost.</summary>
+    /// <param name="score">The probability of fraud, from 0 to 1.</param>
+    /// <param name="amount">The non-negative payment amount.</param>
     public FraudDecision Decide(double score, long amount) =>
         ReviewGain(score, amount) > ReviewPrice ? FraudDecision.Review
         : RefusedCost(score, amount) < PassedCost(score, amount) ? FraudDecision.Block
         : FraudDecision.Allow;
 
-    /// <summary>What a person's look gains over the better one of passing and refusing; negative if it loses.</summary>
-    /// <param name="score">Probability of fraud, 0 to 1.</param>
-    /// <param name="amount">What is paid, not negative.</param>
+    /// <summary>
+    /// Returns the expected gain of a review over the better of allowing and blocking. A loss is negative.
+    /// </summary>
+    /// <param name="score">The probability of fraud, from 0 to 1.</param>
+    /// <param name="amount">The non-negative payment amount.</param>
     public double ReviewGain(double score, long amount) =>
         Math.Min(PassedCost(score, amount), RefusedCost(score, amount))
         - ReviewCost

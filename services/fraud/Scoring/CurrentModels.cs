@@ -7,7 +7,7 @@ using Ecom.ServiceDefaults.Storage;
 namespace Ecom.Fraud.Scoring;
 
 /// <summary>
-/// Champion, challenger and policy in the memory of each replica, looked for each second and taken over as a whole.
+/// Caches the champion, challenger and cost policy on each replica as one snapshot, and polls for changes every second.
 /// </summary>
 internal sealed partial class CurrentModels(
     ModelStore models,
@@ -17,19 +17,19 @@ internal sealed partial class CurrentModels(
     ILogger<CurrentModels> logger)
     : Follower("the models", TimeSpan.FromSeconds(1), logger)
 {
-    /// <summary>Its name in training.</summary>
+    /// <summary>The model's name in the training service.</summary>
     public const string Name = "fraud";
 
     private readonly LoadedModels _loaded = new(artefacts, shop);
     private volatile ModelsSnapshot? _now;
     private string? _currency;
 
-    /// <summary>What holds now.</summary>
-    public ModelsSnapshot Now => _now ?? throw new InvalidOperationException("The models have not been read yet.");
+    /// <summary>The current snapshot.</summary>
+    public ModelsSnapshot Now => _now ?? throw new InvalidOperationException("The models have not been loaded yet.");
 
     /// <summary>
-    /// Takes the configured costs over and reads, before the first payment is judged. A model that cannot be loaded
-    /// keeps nobody waiting: rules decide alone until it can.
+    /// Applies the configured costs and loads the models before the first payment is assessed. A model that cannot be
+    /// loaded does not delay startup: only rules are used until it loads.
     /// </summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -47,9 +47,9 @@ internal sealed partial class CurrentModels(
         await base.StartAsync(cancellationToken);
     }
 
-    /// <summary>A version that was ever served.</summary>
+    /// <summary>Loads a version that is or was served.</summary>
     /// <returns>
-    /// Null if it never was, or if its file is not to be had: neither on this machine nor from training.
+    /// Null if the version was never served, or if its file is available neither locally nor from the training service.
     /// </returns>
     public async Task<ServedModel?> FindAsync(int version, CancellationToken cancellation)
     {
@@ -72,7 +72,7 @@ internal sealed partial class CurrentModels(
         base.Dispose();
     }
 
-    // A version serves until the next one is loaded.
+    // A version keeps serving until the next one is loaded.
     protected override async Task FollowAsync(CancellationToken cancellation)
     {
         if (_currency != shop.BaseCurrency)
@@ -100,7 +100,7 @@ internal sealed partial class CurrentModels(
         }
     }
 
-    // What nobody configured depends on what the shop's currency is worth.
+    // The default costs depend on the value of the shop's currency.
     private async Task TakeCostsOverAsync(CancellationToken cancellation)
     {
         var currency = shop.BaseCurrency;
@@ -108,7 +108,7 @@ internal sealed partial class CurrentModels(
         _currency = currency;
     }
 
-    // What another version was suspended for holds until this one is loaded.
+    // The previous version's suspension stays in effect until this version is loaded.
     private string? FallbackWithout(ModelRole? champion) =>
         champion is null || champion.Version == Now.Champion?.Version ? null
         : Now.Champion is null ? $"Version {champion.Version} of the model is not loaded."
@@ -120,18 +120,18 @@ internal sealed partial class CurrentModels(
     [LoggerMessage(Level = LogLevel.Warning, Message = "Version {Version} of the model is not available: {Reason}")]
     private partial void LogLost(int version, string reason);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "No model yet, rules decide alone: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "No model is loaded yet, so only rules are used: {Reason}")]
     private partial void LogMissing(string reason);
 }
 
-/// <summary>Versions of the model that were read from their files, one at a time.</summary>
+/// <summary>Loads model versions from their files, one at a time, and caches them.</summary>
 internal sealed class LoadedModels(ArtefactCache artefacts, Shop shop) : IDisposable
 {
     private const int MostLoaded = 16;
     private readonly SemaphoreSlim _loading = new(1, 1);
     private readonly Dictionary<int, ServedModel> _loaded = [];
 
-    /// <summary>A version from memory, else from its file.</summary>
+    /// <summary>Returns a version from the cache, or loads it from its file.</summary>
     public async Task<ServedModel> LoadAsync(StoredModel stored, CancellationToken cancellation)
     {
         await _loading.WaitAsync(cancellation);
@@ -161,16 +161,18 @@ internal sealed class LoadedModels(ArtefactCache artefacts, Shop shop) : IDispos
     public void Dispose() => _loading.Dispose();
 }
 
-/// <summary>Models and policy at one moment.</summary>
+/// <summary>A snapshot of the models and the cost policy.</summary>
 internal sealed record ModelsSnapshot
 {
-    /// <summary>Decides with the rules, unless there is a <see cref="Fallback"/>; null if there is none.</summary>
+    /// <summary>
+    /// The model used together with the rules unless there is a <see cref="Fallback"/>. Null if there is none.
+    /// </summary>
     public ServedModel? Champion { get; init; }
 
-    /// <summary>Is asked without effect; null if there is none.</summary>
+    /// <summary>The model that is scored without affecting decisions. Null if there is none.</summary>
     public ServedModel? Challenger { get; init; }
 
-    /// <summary>Why rules decide alone although there is a model; null if they do not.</summary>
+    /// <summary>The reason why only rules are used although there is a model. Null if there is no fallback.</summary>
     public string? Fallback { get; init; }
 
     public required CostPolicy Policy { get; init; }

@@ -4,10 +4,10 @@ using Ecom.Fraud.Payments;
 namespace Ecom.Fraud.Scoring;
 
 /// <summary>
-/// The newest payments, as <see cref="ModelDrift"/> compares them. A version reads and scores each of them once, so a
-/// look costs what has come since the last one. Not thread-safe.
+/// A sample of the latest payments for <see cref="ModelDrift"/>. Each payment is read and scored once per model
+/// version, so a check only processes new payments. Not thread-safe.
 /// </summary>
-/// <param name="read">Reads the vectors of payments, by id; those that are gone are left out.</param>
+/// <param name="read">Reads payment vectors by id, omitting payments that no longer exist.</param>
 internal sealed class DriftSample(
     Func<string[], CancellationToken, Task<IReadOnlyDictionary<string, NamedVector>>> read)
 {
@@ -16,7 +16,7 @@ internal sealed class DriftSample(
     private int _version;
     private Dictionary<string, byte[]> _bins = [];
 
-    /// <summary>Makes these payments the sample, and compares it with what a version learnt from.</summary>
+    /// <summary>Replaces the sample with these payments and compares it with the version's training data.</summary>
     public async Task<ModelDrift> CompareAsync(
         ServedModel served, IReadOnlyList<string> payments, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -32,7 +32,7 @@ internal sealed class DriftSample(
                 _bins[payment] = ModelDrift.BinsOf(served, vector);
             }
 
-            // Payments that wait for a decision come first.
+            // Pause to leave CPU time for live assessments.
             await Task.Delay(4 * Stopwatch.GetElapsedTime(began), cancellation);
         }
 

@@ -6,7 +6,7 @@ namespace Ecom.Fraud.Scoring;
 /// <summary>Describes features in sentences: what a feature means, and what its value says about a payment.</summary>
 internal static partial class FeatureWords
 {
-    /// <summary>The only time that can be below 0.</summary>
+    /// <summary>The only time feature that can be negative.</summary>
     public const string Signed = "terminal_fraud_before_cleared";
 
     private const string WithThis = "_with_this";
@@ -25,7 +25,7 @@ internal static partial class FeatureWords
         ["shop"] = "in the whole shop",
     };
 
-    // What a payment lacks that names none of these.
+    // The names of entities, for reporting that a payment does not have one.
     private static readonly Dictionary<string, string> _unnamed = new(StringComparer.Ordinal)
     {
         ["customer"] = "customer",
@@ -65,7 +65,7 @@ internal static partial class FeatureWords
         ["since_cleared"] = ("No payment known as genuine", "Last payment known as genuine"),
     };
 
-    // What holds, what does not, and what is not known.
+    // The sentences for a true, a false and a missing value.
     private static readonly Dictionary<string, (string Yes, string No, string Unknown)> _facts =
         new(StringComparer.Ordinal)
         {
@@ -111,7 +111,7 @@ internal static partial class FeatureWords
                 "The country of the internet connection is not known."),
         };
 
-    // What an amount is compared with.
+    // The baseline that each ratio compares the amount with.
     private static readonly Dictionary<string, string> _habits = new(StringComparer.Ordinal)
     {
         ["amount_over_customer_habit"] = "what this customer usually pays",
@@ -148,9 +148,9 @@ internal static partial class FeatureWords
         ["goods_units"] = ("number", "Number of units paid for."),
         ["ring_age"] = ("seconds", "Time since customers first shared devices, cards or internet connections."),
         [PaymentVector.ModelScore] = ("from 0 to 1",
-            "Probability of fraud by the model; missing while rules decide alone."),
+            "Probability of fraud by the model; missing while only rules are used."),
         [PaymentVector.ModelAnomaly] = ("from 0 to 1",
-            "Share of the known payments that are less unusual; missing while rules decide alone."),
+            "Share of the known payments that are less unusual; missing while only rules are used."),
         ["card"] = (null, "The card, as a hash: use it with a list of cards."),
         ["card_scheme"] = (null, "Scheme of the card in lower case, such as visa."),
         ["card_country"] = (null, "Country of the card's bank, such as GB."),
@@ -161,21 +161,21 @@ internal static partial class FeatureWords
         ["ip_country"] = (null, "Country of the internet connection, such as GB."),
         ["email"] = (null, "The e-mail address, as a hash: use it with a list of e-mails."),
         ["email_domain"] = (null, "Domain of the e-mail address, in lower case."),
-        ["billing_country"] = (null, "Country of the bill, such as GB."),
-        ["shipping_country"] = (null, "Country of the goods, such as GB."),
+        ["billing_country"] = (null, "Billing country, such as GB."),
+        ["shipping_country"] = (null, "Shipping country, such as GB."),
         ["currency"] = (null, "Currency of the payment, such as GBP."),
-        ["billing_address"] = (null, "Postal address of the bill, as a hash: use it with a list of addresses."),
-        ["shipping_address"] = (null, "Postal address of the goods, as a hash: use it with a list of addresses."),
+        ["billing_address"] = (null, "Billing address, as a hash: use it with a list of addresses."),
+        ["shipping_address"] = (null, "Shipping address, as a hash: use it with a list of addresses."),
         ["terminal"] = (null, "Merchant or card terminal."),
         ["card_bin"] = (null, "First six to eight digits of the card's number, which name its bank."),
-        ["card_funding"] = (null, "How the card is paid: credit, debit or prepaid."),
+        ["card_funding"] = (null, "Funding type of the card: credit, debit or prepaid."),
         ["address_check"] = (null, "The bank's check of the billing address: match, partial, mismatch or unchecked."),
         ["code_check"] = (null, "The bank's check of the card's code: match, mismatch or unchecked."),
         ["authentication"] = (null, "3-D Secure: authenticated, attempted, failed or unavailable."),
     };
 
-    /// <summary>What a feature counts or says, and in which unit; a text has none.</summary>
-    /// <param name="name">Name of the feature.</param>
+    /// <summary>Returns the description and unit of a feature. Text features have no unit.</summary>
+    /// <param name="name">The feature name.</param>
     /// <param name="currency">The shop's base currency.</param>
     public static (string? Unit, string Text) Meaning(string name, string currency)
     {
@@ -200,14 +200,14 @@ internal static partial class FeatureWords
             : (name, "");
         return plain == "amount" ? (money, "The amount of the payment.")
             : _rings.TryGetValue(plain, out var tied)
-                ? ("number", $"{Words.Capital(tied.Many)} tied by devices, cards or internet connections{with}.")
+                ? ("number", $"{Words.Capital(tied.Many)} linked by devices, cards or internet connections{with}.")
             : OfEntity(plain, money, with);
     }
 
-    /// <summary>The sentence.</summary>
-    /// <param name="name">Name of the feature.</param>
-    /// <param name="value">Its value; NaN is missing.</param>
-    /// <param name="usual">What is usual; NaN if nothing is.</param>
+    /// <summary>Returns the sentence that describes a feature value.</summary>
+    /// <param name="name">The feature name.</param>
+    /// <param name="value">The value. NaN means missing.</param>
+    /// <param name="usual">The typical value, or NaN if there is none.</param>
     /// <param name="currency">The shop's base currency.</param>
     public static string Sentence(string name, double value, double usual, string currency)
     {
@@ -242,16 +242,16 @@ internal static partial class FeatureWords
                 ? "The last known payment at this terminal was fraud."
                 : "The last known payment at this terminal was genuine.",
             _ when _rings.TryGetValue(plain, out var tied) =>
-                $"{Count(value, tied)} tied by devices, cards or internet connections{Usually(value, usual)}.",
+                $"{Count(value, tied)} linked by devices, cards or internet connections{Usually(value, usual)}.",
             _ => OfEntity(name, value, usual, currency),
         };
     }
 
-    /// <summary>The entity that a feature is about and that a payment may lack; null if there is none.</summary>
+    /// <summary>Returns the optional entity that a feature refers to, or null if there is none.</summary>
     public static string? EntityOf(string name) =>
         Parts().Match(name).Groups["entity"].Value is var entity && _unnamed.ContainsKey(entity) ? entity : null;
 
-    /// <summary>What to say of features of an entity that a payment does not name.</summary>
+    /// <summary>Returns the sentence for features of an entity that the payment does not have.</summary>
     public static string Unnamed(string entity) => $"The payment names no {_unnamed[entity]}.";
 
     private static string OfEntity(string name, double value, double usual, string currency)

@@ -3,15 +3,15 @@ using Ecom.Fraud.Rules;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>What rules and model say together: a pure function of both.</summary>
+/// <summary>Combines the results of the rules and the model.</summary>
 /// <remarks>
-/// A rule that allows goes before everything. Else the harder of the two decides, the score is the higher one, and the
-/// reasons of the one that is harder come first. A model that would let the payment pass gives no reasons.
+/// A matching allow rule overrides everything. Otherwise the stricter decision and the higher score are used, and the
+/// reasons of the stricter side come first. A model that would allow the payment adds no reasons.
 /// </remarks>
 internal static class Judgement
 {
-    /// <param name="byRules">What the rules say.</param>
-    /// <param name="model">What the model says; null if it is not asked.</param>
+    /// <param name="byRules">The result of the rules.</param>
+    /// <param name="model">The model's assessment, or null if the model was not used.</param>
     public static Verdict Of(Verdict byRules, Assessment? model)
     {
         if (model is null || byRules.IsCleared)
@@ -31,9 +31,9 @@ internal static class Judgement
             : byRules with { Score = score, Reasons = [.. byRules.Reasons, .. reasons] };
     }
 
-    /// <summary>The decision alone, when the model's opinion is stored and its reasons do not matter.</summary>
-    /// <param name="byRules">What the rules say.</param>
-    /// <param name="opinion">What the model said; null if it was not asked.</param>
+    /// <summary>Returns only the combined decision, for a stored prediction whose reasons are not needed.</summary>
+    /// <param name="byRules">The result of the rules.</param>
+    /// <param name="opinion">The model's prediction, or null if the model was not used.</param>
     public static FraudDecision DecisionOf(Verdict byRules, ModelOpinion? opinion) =>
         opinion is null || byRules.IsCleared || opinion.Decision <= byRules.Decision
             ? byRules.Decision

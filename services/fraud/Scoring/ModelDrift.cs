@@ -2,8 +2,8 @@ using Ecom.Algorithms.Fraud;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>How the newest payments differ from those that a version saw last before it was made.</summary>
-/// <remarks>Population stability indices: see <see cref="ReferenceBins"/>.</remarks>
+/// <summary>How the latest payments differ from the last payments in a model version's training data.</summary>
+/// <remarks>The measures are population stability indices. See <see cref="ReferenceBins"/>.</remarks>
 internal sealed record ModelDrift
 {
     private const int MostFeatures = 10;
@@ -12,19 +12,19 @@ internal sealed record ModelDrift
     private const double MaxMissingInTraining = 0.01;
     private const double MinMissingNow = 0.9;
 
-    // Scores are elevated from this mean rank among the training scores on; unchanged scores have 0.5.
+    // The mean rank among the training scores from which scores count as elevated. Unchanged scores have 0.5.
     private const double ElevatedRank = 0.6;
 
-    /// <summary>Payments that were compared.</summary>
+    /// <summary>The number of payments compared.</summary>
     public required int Payments { get; init; }
 
-    /// <summary>Index of the scores.</summary>
+    /// <summary>The population stability index of the scores.</summary>
     public required double Score { get; init; }
 
-    /// <summary>What chance alone would make of it in a sample of the size.</summary>
+    /// <summary>The index that is expected by chance for a sample of this size.</summary>
     public required double Chance { get; init; }
 
-    /// <summary>The features that changed most, with their indices, the greatest first.</summary>
+    /// <summary>The features that changed most, with their indices, largest first.</summary>
     public required IReadOnlyList<FeatureDrift> Features { get; init; }
 
     public required DateTimeOffset MeasuredAt { get; init; }
@@ -35,12 +35,12 @@ internal sealed record ModelDrift
     /// </summary>
     public IReadOnlyList<string> BrokenInputs { get; init; } = [];
 
-    /// <summary>Describes a large shift of the scores; null if there is none.</summary>
+    /// <summary>A description of a large shift in the scores, or null if there is none.</summary>
     public string? Alarm { get; init; }
 
     /// <summary>
-    /// The bin of each feature of a payment, that of its score with typical values for missing inputs, and that of its
-    /// score. The version scores the payment again, since it may be suspended.
+    /// Returns the bin of each feature, then the bin of the score with typical values for missing inputs, then the bin
+    /// of the actual score. The payment is scored again because the version may be suspended.
     /// </summary>
     public static byte[] BinsOf(ServedModel served, IReadOnlyDictionary<string, double?> vector)
     {
@@ -61,7 +61,7 @@ internal sealed record ModelDrift
         return bins;
     }
 
-    /// <summary>Compares payments, each given by its <see cref="BinsOf"/>.</summary>
+    /// <summary>Computes the drift of a sample in which each payment is given by its <see cref="BinsOf"/>.</summary>
     public static ModelDrift Of(ServedModel served, IReadOnlyCollection<byte[]> sample, DateTimeOffset now)
     {
         var (model, reference, payments) = (served.Model, served.Model.Reference, sample.Count);
@@ -97,7 +97,7 @@ internal sealed record ModelDrift
 
     /// <summary>Sets <see cref="Alarm"/> if the scores have shifted.</summary>
     /// <param name="options">The limits.</param>
-    /// <param name="wasRaised">Whether the last check had an alarm, which ends only at half of the limit.</param>
+    /// <param name="wasRaised">Whether the last check had an alarm. An alarm ends only below half of the limit.</param>
     public ModelDrift WithAlarm(ModelOptions options, bool wasRaised) => this with
     {
         Alarm = Payments >= options.MinDriftPayments && Score - Chance >= options.SuspendAt / (wasRaised ? 2 : 1)
@@ -107,7 +107,10 @@ internal sealed record ModelDrift
             : null,
     };
 
-    /// <summary>Why the version must be suspended, or null. A shift alone is no reason: attacks cause one.</summary>
+    /// <summary>
+    /// Returns the reason to suspend the version, or null. A shift alone is not a reason, because attacks cause shifts
+    /// too.
+    /// </summary>
     public string? Objection(ServedModel served, ModelOptions options)
     {
         if (MeasuredAt - served.Model.TrainedOn.To is var age && age > options.MaxAge)
@@ -135,7 +138,7 @@ internal sealed record ModelDrift
     }
 }
 
-/// <summary>How a feature changed.</summary>
-/// <param name="Name">The feature.</param>
-/// <param name="Index">Population stability index.</param>
+/// <summary>The drift of one feature.</summary>
+/// <param name="Name">The feature name.</param>
+/// <param name="Index">The population stability index.</param>
 internal sealed record FeatureDrift(string Name, double Index);

@@ -2,27 +2,28 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>What a version of the model says of a payment; stored with its decision.</summary>
+/// <summary>A model version's prediction for a payment. It is stored with the decision.</summary>
 internal sealed record ModelOpinion
 {
     /// <summary>The version of the model.</summary>
     public required int Version { get; init; }
 
-    /// <summary>Calibrated probability that the payment is fraud, 0 to 1.</summary>
+    /// <summary>The calibrated probability that the payment is fraudulent, from 0 to 1.</summary>
     public required double Score { get; init; }
 
     /// <summary>
-    /// Share of the known payments that are less odd, 0 to 1; no label enters it. Null if the version cannot say.
+    /// The share of known payments that are less anomalous, from 0 to 1. It does not depend on labels. Null if the
+    /// version has no anomaly score.
     /// </summary>
     public double? Anomaly { get; init; }
 
-    /// <summary>What costs least by that score and the policy.</summary>
+    /// <summary>The decision with the lowest expected cost for this score under the cost policy.</summary>
     public required FraudDecision Decision { get; init; }
 }
 
-/// <summary>How reasons of a model are named.</summary>
+/// <summary>The naming of model reason codes.</summary>
 internal static class ModelReasons
 {
-    /// <summary>Start of the code of a model's reason; the name of the feature follows.</summary>
+    /// <summary>The prefix of a model reason code. The feature name follows it.</summary>
     public const string Prefix = "model:";
 }

@@ -1,7 +1,7 @@
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>The labels of recent payments that a model held or blocked.</summary>
-/// <param name="Stopped">Payments that the model held or blocked.</param>
+/// <summary>The labels of recent payments that a model sent to review or blocked.</summary>
+/// <param name="Stopped">The number of payments that the model sent to review or blocked.</param>
 /// <param name="Reviewed">Those with a label from an analyst or a dispute.</param>
 /// <param name="Frauds">Those labelled as fraud.</param>
 /// <param name="ExpectedFrauds">The sum of the model's probabilities over the reviewed payments.</param>
@@ -13,7 +13,7 @@ internal sealed record ReviewOutcomes(long Stopped, long Reviewed, long Frauds, 
     // During an attack the genuine customers are cleared first, because they complain.
     private const double MinReviewedShare = 0.5;
 
-    /// <summary>Why the model must be suspended; null unless the labels refute it.</summary>
+    /// <summary>The reason to suspend the model, or null unless the labels contradict it.</summary>
     public string? Objection =>
         Reviewed >= MinReviewedShare * Stopped && ExpectedFrauds >= MinExpectedFrauds
         && Frauds < MinConfirmedShare * ExpectedFrauds

@@ -3,16 +3,17 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>A version of the model, ready to be asked.</summary>
-/// <param name="version">Its number.</param>
-/// <param name="model">What was learnt.</param>
-/// <param name="currency">The shop's base currency, in which reasons name amounts.</param>
+/// <summary>A loaded model version that scores payments.</summary>
+/// <param name="version">The version number.</param>
+/// <param name="model">The trained model.</param>
+/// <param name="currency">The shop's base currency, used for amounts in reasons.</param>
 internal sealed class ServedModel(int version, FraudModel model, string currency)
 {
     private const int MostReasons = 4;
     private const double LeastContribution = 0.05;
 
-    // For each feature of an entity, where its payments are counted: nothing is, if a payment names no such entity.
+    // For each entity feature, the index of that entity's payment count. The count is missing if the payment has no
+    // such entity.
     private readonly int[] _counts =
     [
         .. model.Names.Select(FeatureWords.EntityOf).Select(entity => entity is null ? -1
@@ -23,10 +24,12 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
 
     public FraudModel Model => model;
 
-    /// <summary>What it says of a payment, with what made it say so, in one walk.</summary>
-    /// <param name="vector">Numbers by name; what the model knows and the vector lacks is missing.</param>
-    /// <param name="policy">Decides by the score.</param>
-    /// <param name="amount">Minor units of the base currency.</param>
+    /// <summary>Scores a payment and computes the feature contributions in one pass.</summary>
+    /// <param name="vector">
+    /// The features by name. Model inputs that are not in the vector are treated as missing.
+    /// </param>
+    /// <param name="policy">The policy that turns the score into a decision.</param>
+    /// <param name="amount">The amount in minor units of the base currency.</param>
     public Assessment Assess(IReadOnlyDictionary<string, double?> vector, CostPolicy policy, long amount)
     {
         var row = RowOf(vector);
@@ -45,7 +48,7 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
             contributions);
     }
 
-    /// <summary>The values of a vector in the order in which the model was taught.</summary>
+    /// <summary>Returns the vector's values in the order of the model's inputs.</summary>
     public float[] RowOf(IReadOnlyDictionary<string, double?> vector)
     {
         var row = new float[model.Names.Count];
@@ -57,7 +60,7 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
         return row;
     }
 
-    /// <summary>What an assessment rests on most, the greatest part first; only what speaks for fraud.</summary>
+    /// <summary>Returns the features that raise the score most, largest contribution first.</summary>
     internal IReadOnlyList<FraudReason> ReasonsOf(float[] row, double[] contributions) =>
     [
         .. Enumerable.Range(0, row.Length)
@@ -85,15 +88,15 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
         };
     }
 
-    // JSON has no NaN: what is missing says 0, and the text says that it is unknown.
+    // JSON has no NaN, so a missing value is reported as 0 and the text says that it is unknown.
     private static double Finite(double value) => double.IsFinite(value) ? value : 0;
 }
 
-/// <summary>What a model says of a payment, and why.</summary>
+/// <summary>A model's prediction for a payment, with its explanation.</summary>
 internal sealed class Assessment(ModelOpinion opinion, ServedModel model, float[] row, double[] contributions)
 {
     public ModelOpinion Opinion => opinion;
 
-    /// <summary>Reasons, strongest first.</summary>
+    /// <summary>Returns the reasons, strongest first.</summary>
     public IReadOnlyList<FraudReason> Reasons() => model.ReasonsOf(row, contributions);
 }

@@ -2,10 +2,14 @@ using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>The reasons that answers, messages and alerts give. A decision keeps all, to be verified.</summary>
+/// <summary>
+/// Selects the reasons shown in responses, messages and alerts. The stored decision retains all of them for
+/// verification.
+/// </summary>
 /// <remarks>
-/// A rule and several features of the model compare the amount with what the customer paid before, and say nearly the
-/// same. The rule's reason is shown, since shops act on its code; without it, the model's strongest.
+/// One rule and several model features compare the amount with the customer's earlier payments and give nearly the same
+/// reason. Only the rule's reason is shown, because shops act on its code. If the rule did not match, the model's
+/// strongest is shown.
 /// </remarks>
 internal static class ShownReasons
 {

@@ -3,10 +3,10 @@ using Ecom.Fraud.Storage;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>Asks training which versions there are.</summary>
+/// <summary>Queries the training service for model versions.</summary>
 internal sealed class TrainingModels(HttpClient training)
 {
-    /// <returns>Null if the newest version is champion, or there is none.</returns>
+    /// <returns>Null if the newest version is the champion or there is no version.</returns>
     public async Task<StoredModel?> FindChallengerAsync(CancellationToken cancellation)
     {
         using var answer = await training.GetAsync($"v1/models/{CurrentModels.Name}/challenger", cancellation);

@@ -3,7 +3,7 @@ using Ecom.ServiceDefaults.Tables;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>Numbers as people write them.</summary>
+/// <summary>Formats numbers, amounts and durations for reason texts.</summary>
 internal static class Words
 {
     private const double Minute = 60;
@@ -13,9 +13,9 @@ internal static class Words
     public static string Number(double value) =>
         double.IsFinite(value) ? value.ToString("#,0.##", CultureInfo.InvariantCulture) : "unknown";
 
-    /// <summary>An amount in its currency: "1,200 GBP", "4.50 GBP".</summary>
-    /// <param name="minor">Minor units.</param>
-    /// <param name="currency">ISO 4217.</param>
+    /// <summary>Formats an amount with its currency, such as "1,200 GBP" or "4.50 GBP".</summary>
+    /// <param name="minor">The amount in minor units.</param>
+    /// <param name="currency">The ISO 4217 code.</param>
     public static string Money(double minor, string currency)
     {
         if (!double.IsFinite(minor))
@@ -29,11 +29,11 @@ internal static class Words
         return $"{amount.ToString(format, CultureInfo.InvariantCulture)} {currency}";
     }
 
-    /// <summary>Whether a feature is an amount of money, in minor units.</summary>
+    /// <summary>Returns whether a feature is an amount of money in minor units.</summary>
     public static bool IsMoney(string feature) =>
         feature == "amount" || feature.Contains("_amount", StringComparison.Ordinal);
 
-    /// <summary>A span of time in its own unit.</summary>
+    /// <summary>Formats a duration in minutes, hours or days.</summary>
     public static string Span(double seconds) => Math.Abs(seconds) switch
     {
         >= Day => Of(seconds / Day, "day"),
@@ -41,7 +41,7 @@ internal static class Words
         _ => Of(seconds / Minute, "minute"),
     };
 
-    /// <summary>A window as names of features have it: "1h" is "in the last hour".</summary>
+    /// <summary>Formats the window in a feature name: "1h" becomes "in the last hour".</summary>
     public static string Window(string window)
     {
         var (count, unit) = (window[..^1], window[^1] switch { 'm' => "minute", 'h' => "hour", _ => "day" });

@@ -5,10 +5,11 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Lists alerts, and takes in what the team does with them.</summary>
+/// <summary>Reads alerts and applies the fraud team's changes to them.</summary>
 internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
 {
-    // Alerts that were raised more than an hour apart have positions in that order: a time is found by position.
+    // Alerts raised more than an hour apart have their positions in the same order, so a time filter can use a position
+    // range.
     private const string Filtered = $"""
         select {AlertRow.Columns}
         from alerts
@@ -38,16 +39,16 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
                 order by raised_at limit 1), (select max(position) from alerts)))
         """;
 
-    /// <summary>Alerts in the order of raising, after a position.</summary>
-    /// <param name="filter">Which.</param>
-    /// <param name="after">Position of the last one seen; 0 begins.</param>
-    /// <param name="limit">How many at most.</param>
-    /// <param name="cancellation">Ends the query.</param>
+    /// <summary>Returns the alerts after a position, in the order in which they were raised.</summary>
+    /// <param name="filter">The filter to apply.</param>
+    /// <param name="after">The position of the last alert of the previous page, or 0 for the first page.</param>
+    /// <param name="limit">The maximum number of alerts.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<Alert>> ListAsync(
         AlertFilter filter, long after, int limit, CancellationToken cancellation)
     {
-        // PostgreSQL assumes that a reason is spread evenly, and would read all alerts in order to find those of a new
-        // or rare one. No index has the order "position + 0", so then it uses the index of reasons.
+        // PostgreSQL assumes that a reason is spread evenly and would scan all alerts to find a new or rare one. No
+        // index is ordered by "position + 0", which makes it use the index on reasons.
         var isRare = filter.Reason is { } reason && await IsRareAsync(reason, after, cancellation);
         var rows = await database.ReadFilteredAsync<AlertRow>(
             $"{Filtered} order by {(isRare ? "position + 0" : "position")} limit @limit",
@@ -72,7 +73,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         return [.. rows.Select(row => row.ToAlert())];
     }
 
-    // Among the alerts that follow a position.
+    // Samples the alerts that follow the position.
     private Task<bool> IsRareAsync(string reason, long after, CancellationToken cancellation)
     {
         const string Sql = """
@@ -90,7 +91,9 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         return (await ReadAsync(connection, alertId, cancellation))?.ToAlert();
     }
 
-    /// <summary>Payments of an alert by id, after one; an empty text begins.</summary>
+    /// <summary>
+    /// Returns an alert's payments after the given id, ordered by id. An empty id returns the first page.
+    /// </summary>
     public async Task<IReadOnlyList<AlertPayment>> ListPaymentsAsync(
         Guid alertId, string after, int limit, CancellationToken cancellation)
     {
@@ -104,7 +107,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         return await database.QueryAsync<AlertPayment>(Sql, new { alertId, after, limit }, cancellation);
     }
 
-    /// <summary>Notes that somebody has seen it. Doing it again changes nothing.</summary>
+    /// <summary>Marks an alert as acknowledged. Repeating it has no effect.</summary>
     public Task<Change<Alert>> AcknowledgeAsync(
         Guid alertId, Expected expected, string by, CancellationToken cancellation)
     {
@@ -125,7 +128,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
             cancellation);
     }
 
-    /// <summary>Gives it to somebody, or with null to nobody.</summary>
+    /// <summary>Assigns an alert, or unassigns it if the assignee is null.</summary>
     public Task<Change<Alert>> AssignAsync(
         Guid alertId, string? assignee, Expected expected, string by, CancellationToken cancellation)
     {
@@ -146,8 +149,8 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
     }
 
     /// <summary>
-    /// Closes an open alert with an outcome; a verdict becomes a label of each of its payments. Closing it again so
-    /// changes nothing.
+    /// Closes an open alert with an outcome. A conclusive outcome labels each of its payments. Repeating it has no
+    /// effect.
     /// </summary>
     public async Task<Change<Alert>> ResolveAsync(
         Guid alertId, string outcome, string? note, Expected expected, string by, CancellationToken cancellation)
@@ -180,8 +183,12 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         return new Change<Alert>(ChangeResult.Done, closed[0].ToAlert());
     }
 
-    /// <summary>Closes those alerts that are open, and labels their payments, in the open transaction.</summary>
-    /// <remarks>A false alarm also overrules what was confirmed: of a case, it says that nothing was fraud.</remarks>
+    /// <summary>
+    /// Closes the open alerts among those given and labels their payments, in the current transaction.
+    /// </summary>
+    /// <remarks>
+    /// A false positive also overrides confirmed alerts, because it means that nothing in the case was fraud.
+    /// </remarks>
     public static async Task<IReadOnlyList<AlertRow>> CloseAsync(
         NpgsqlConnection connection,
         Guid[] alertIds,
@@ -213,7 +220,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
         return closed;
     }
 
-    /// <summary>Opens those alerts again that were closed with a case, in the open transaction.</summary>
+    /// <summary>Reopens the alerts that were closed with a case, in the current transaction.</summary>
     public static async Task<IReadOnlyList<AlertRow>> ReopenAsync(
         NpgsqlConnection connection, Guid caseId, DateTimeOffset closedAt, CancellationToken cancellation)
     {
@@ -228,7 +235,9 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
             Sql, new { caseId, closedAt = closedAt.UtcDateTime }, cancellation);
     }
 
-    /// <summary>Tells of changed alerts in the open transaction, after <see cref="EventLog.HoldAsync"/>.</summary>
+    /// <summary>
+    /// Publishes alert changes in the current transaction. Call <see cref="EventLog.HoldAsync"/> first.
+    /// </summary>
     public async Task TellAsync(
         NpgsqlConnection connection,
         IReadOnlyList<AlertRow> changed,
@@ -243,7 +252,7 @@ internal sealed class AlertStore(NpgsqlDataSource database, Outbox outbox, TimeP
     }
 
     private static string WhyClosed(AlertRow row) => row.MergedInto is { } other
-        ? $"The alert was merged into that of its ring, {other}, at {row.ClosedAt:O}."
+        ? $"The alert was merged into its ring's alert, {other}, at {row.ClosedAt:O}."
         : $"The alert was closed as {row.Outcome} at {row.ClosedAt:O}. To correct that, send POST /v1/labels for its "
             + "payments.";
 

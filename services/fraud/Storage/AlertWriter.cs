@@ -13,15 +13,15 @@ using Npgsql;
 namespace Ecom.Fraud.Storage;
 
 /// <summary>
-/// Announces a decision; raises its alert or adds it to an open one, in the transaction that stores it.
+/// Publishes a decision and raises an alert for it, or adds it to an open alert, in the transaction that stores it.
 /// </summary>
 /// <remarks>
-/// Payments of one entity and reason wait for each other here, over all replicas, so that of two at once the second
-/// finds the first one's alert.
+/// Payments with the same entity and reason are serialized here across replicas, so the second of two concurrent
+/// payments finds the first one's alert.
 /// </remarks>
 internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
 {
-    // An open alert takes one more payment in.
+    // Adds one payment to an open alert.
     private const string JoinOpen = $"""
         update alerts
         set severity = @severity, decision = @hardest, score = @score, occurrences = @occurrences,
@@ -35,19 +35,19 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
     private readonly AlertOptions _options = options.Value.Alerts;
     private readonly RingOptions _rings = options.Value.Rings;
 
-    /// <summary>The message that announces a decision.</summary>
+    /// <summary>Returns the message that publishes a decision.</summary>
     /// <param name="decision">The decision.</param>
-    /// <param name="traceParent">Trace to publish it in; null starts none.</param>
+    /// <param name="traceParent">The trace in which to publish it, or null for no trace.</param>
     public static OutboxMessage Scored(Decision decision, string? traceParent) =>
         new(PaymentIds.Scored(decision.PaymentId), ScoredOf(decision), traceParent);
 
-    /// <summary>Announces a decision that a person should see, in the current trace.</summary>
-    /// <param name="connection">With the open transaction that stores the decision.</param>
+    /// <summary>Publishes a review or block decision in the current trace, and raises or joins an alert.</summary>
+    /// <param name="connection">The connection with the transaction that stores the decision.</param>
     /// <param name="payment">The payment.</param>
-    /// <param name="decision">The decision on it.</param>
-    /// <param name="ring">What the payment did to the rings; null if nothing ties it.</param>
-    /// <param name="cancellation">Ends the write.</param>
-    /// <returns>The alert that the payment is in.</returns>
+    /// <param name="decision">The decision on the payment.</param>
+    /// <param name="ring">The payment's changes to the rings, or null if it has no links.</param>
+    /// <param name="cancellation">Cancels the write.</param>
+    /// <returns>The id of the alert that contains the payment.</returns>
     public async Task<Guid> RaiseAsync(
         NpgsqlConnection connection,
         PaymentAttempted payment,
@@ -90,7 +90,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
     }
 
     /// <summary>
-    /// Alerts of rings that went into another one are that one's from now on. No case may be locked after it.
+    /// Moves the alerts of merged rings to the surviving ring. No case may be locked after this call.
     /// </summary>
     public static Task FollowRingsAsync(
         NpgsqlConnection connection, RingPlan? ring, CancellationToken cancellation)
@@ -120,7 +120,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
         Fallback = decision.Fallback,
     };
 
-    // An attack from many unrelated accounts would otherwise bury the team under one alert for each payment.
+    // Without a shared key, an attack from many unrelated accounts would raise one alert per payment.
     private async Task<string?> FindSurgeKeyAsync(
         NpgsqlConnection connection, PaymentAttempted payment, Decision decision, CancellationToken cancellation)
     {
@@ -155,7 +155,7 @@ internal sealed class AlertWriter(Outbox outbox, IOptions<FraudOptions> options)
             : null;
     }
 
-    // Of several the one whose window began closest: a payment may come late.
+    // If several match, use the one whose window starts closest, because a payment may arrive late.
     private async Task<AlertRow?> FindOpenAsync(
         NpgsqlConnection connection, string dedupBase, DateTimeOffset at, CancellationToken cancellation)
     {

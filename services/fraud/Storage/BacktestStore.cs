@@ -7,14 +7,16 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Runs rules over stored decisions: the vectors of then, the labels with their arrival.</summary>
+/// <summary>
+/// Runs a rule over stored decisions, using their original vectors and the arrival times of their labels.
+/// </summary>
 internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vectors, RuleSetStore sets)
     : IDisposable
 {
-    /// <summary>How many payments one run reads at most: more need a shorter time.</summary>
+    /// <summary>The maximum number of payments that one run reads. A larger period must be split.</summary>
     public const int MostPayments = 2_000_000;
 
-    // Decisions of a time, each with its label as it was known at an instant and as it is now.
+    // The decisions in a period, each with its label at the chosen time and its current label.
     private const string Decided = $"""
         select payment_id, attempted_at, base_amount, decision, decided_by,
             model_version, model_score, model_anomaly, model_decision,
@@ -31,16 +33,16 @@ internal sealed class BacktestStore(NpgsqlDataSource database, VectorStore vecto
         limit @MostPayments
         """;
 
-    // A run reads gigabytes: decisions must not wait for two of them.
+    // A run reads gigabytes, so only one runs at a time to avoid delaying assessments.
     private readonly SemaphoreSlim _one = new(1, 1);
 
-    /// <summary>Runs a version over the payments tried in [from, to).</summary>
-    /// <param name="rule">The version; without problems.</param>
-    /// <param name="from">First instant.</param>
-    /// <param name="to">The instant after.</param>
-    /// <param name="knownAt">Labels that had arrived by then are those "known then".</param>
-    /// <param name="cancellation">Ends the run.</param>
-    /// <returns>Null if another run is under way on this replica.</returns>
+    /// <summary>Runs a rule version over the payments attempted in [from, to).</summary>
+    /// <param name="rule">A valid rule version.</param>
+    /// <param name="from">The inclusive start of the period.</param>
+    /// <param name="to">The exclusive end of the period.</param>
+    /// <param name="knownAt">Labels that had arrived by this time count as "known then".</param>
+    /// <param name="cancellation">Cancels the run.</param>
+    /// <returns>Null if another run is in progress on this replica.</returns>
     public async Task<BacktestResult?> RunAsync(
         NamedRule rule,
         DateTimeOffset from,

@@ -7,18 +7,19 @@ using Npgsql;
 namespace Ecom.Fraud.Storage;
 
 /// <summary>
-/// Makes one alert of all that a ring's customers have raised of late: the campaign's, or the oldest that becomes it.
+/// Merges the recent alerts of a ring's customers into the campaign alert. If there is none, the oldest alert becomes
+/// the campaign alert.
 /// </summary>
 /// <remarks>
-/// Under the lock of the rings, which a payment of a ring holds when it raises something. Rows are locked in the order
-/// case, alert, as everywhere.
+/// Runs under the rings lock, which a ring's payment holds while it raises an alert. As everywhere, cases are locked
+/// before alerts.
 /// </remarks>
 internal static class CampaignAlerts
 {
-    /// <summary>Most alerts that one payment gathers; the next one gathers more.</summary>
+    /// <summary>The maximum number of alerts that one payment merges. The next payment merges more.</summary>
     private const int MostAlerts = 100;
 
-    // Open alerts of the rings or of their customers, about the time of a payment.
+    // The open alerts of the rings or their customers, near the time of a payment.
     private const string FindOpen = """
         select alert_id, case_id from alerts
         where state = 'open' and last_at > @from and window_start < @to
@@ -27,12 +28,12 @@ internal static class CampaignAlerts
         limit @MostAlerts
         """;
 
-    /// <summary>Gathers what is open.</summary>
-    /// <param name="connection">With the open transaction.</param>
-    /// <param name="suspicion">A payment of a campaign.</param>
-    /// <param name="window">Alerts with a payment tried within this time of it belong to it.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <returns>Null if nothing is open.</returns>
+    /// <summary>Merges the open alerts of a campaign.</summary>
+    /// <param name="connection">The connection with the current transaction.</param>
+    /// <param name="suspicion">A payment of the campaign.</param>
+    /// <param name="window">Alerts with a payment attempted within this time of the payment are merged.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <returns>Null if there is no open alert.</returns>
     public static async Task<GatheredAlerts?> GatherAsync(
         NpgsqlConnection connection,
         Suspicion suspicion,
@@ -140,8 +141,8 @@ internal static class CampaignAlerts
     }
 }
 
-/// <summary>The alert of a campaign, and what others get of those that went into it.</summary>
-/// <param name="Open">With all that the others had.</param>
-/// <param name="Merged">Updates of the others.</param>
-/// <param name="Cases">What happened to cases.</param>
+/// <summary>A campaign alert and the notifications that result from merging other alerts into it.</summary>
+/// <param name="Open">The campaign alert, including the totals of the merged alerts.</param>
+/// <param name="Merged">The updates of the merged alerts.</param>
+/// <param name="Cases">The resulting case events.</param>
 internal sealed record GatheredAlerts(AlertRow Open, IReadOnlyList<AlertNews> Merged, IReadOnlyList<NewEvent> Cases);

@@ -7,21 +7,21 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Finds the case of a new alert, or opens one, in the transaction that raises the alert.</summary>
+/// <summary>Finds or opens the case for a new alert, in the transaction that raises the alert.</summary>
 internal static class CaseJoin
 {
     /// <summary>
-    /// Joins the oldest active case of the same entity and reason, customer or device, or with an alert of one of the
-    /// rings.
+    /// Joins the oldest active case that has the same entity and reason, the same customer or device, or an alert of
+    /// one of the rings.
     /// </summary>
-    /// <returns>The case, and the event to be logged; null if there is none to join.</returns>
+    /// <returns>The case id and the event to log, or null if there is no case to join.</returns>
     public static async Task<(Guid CaseId, NewEvent Event)?> JoinAsync(
         NpgsqlConnection connection,
         Guid alertId,
         Suspicion suspicion,
         CancellationToken cancellation)
     {
-        // Ordered by the bare column, PostgreSQL may go through all cases in that order, expecting an early match.
+        // With a plain "order by position", PostgreSQL may scan all cases in that order, expecting an early match.
         const string Join = """
             update cases
             set version = version + 1, changed_at = @now
@@ -42,7 +42,8 @@ internal static class CaseJoin
     }
 
     /// <summary>
-    /// Opens a case for the alert, after <see cref="EventLog.HoldAsync"/>: positions of cases are cursors too.
+    /// Opens a case for the alert. Call <see cref="EventLog.HoldAsync"/> first, because case positions are also
+    /// cursors.
     /// </summary>
     public static async Task<(Guid CaseId, NewEvent Event)> OpenAsync(
         NpgsqlConnection connection,
@@ -60,7 +61,7 @@ internal static class CaseJoin
         return EventOf(row, CaseAction.Open, alertId, suspicion);
     }
 
-    /// <summary>An event of a case, to be logged.</summary>
+    /// <summary>Converts a case event to an event log entry.</summary>
     public static NewEvent EventOf(CaseEvent news) => new()
     {
         EventId = PaymentIds.CaseUpdate(news.CaseId, news.Version),
@@ -79,7 +80,8 @@ internal static class CaseJoin
     };
 
     /// <summary>
-    /// A case that somebody works on stays, empty as it is: nobody's work disappears while they are at it.
+    /// Merges the emptied cases. A locked case is left open although it is empty, so that it does not disappear while
+    /// an analyst works on it.
     /// </summary>
     public static async Task<IReadOnlyList<NewEvent>> MergeAsync(
         NpgsqlConnection connection, Guid? into, Guid[] left, DateTimeOffset now, CancellationToken cancellation)

@@ -9,12 +9,12 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Lists cases, and carries out what <see cref="CaseMachine"/> allows.</summary>
-/// <remarks>Rows are locked in the order case, alert, event log, so that nobody waits in a circle.</remarks>
+/// <summary>Reads cases and stores the transitions that <see cref="CaseMachine"/> allows.</summary>
+/// <remarks>To prevent deadlocks, locks are taken in the order case, alert, event log.</remarks>
 internal sealed class CaseStore(
     NpgsqlDataSource database, AlertStore alerts, Outbox outbox, IOptions<FraudOptions> options, TimeProvider clock)
 {
-    // Alerts and notes of other cases go to one, and the others end.
+    // Moves the alerts and notes of other cases to one case, and marks the others as merged.
     private const string MoveInto = """
         update alerts set case_id = @into where case_id = any(@others);
         update case_notes set case_id = @into where case_id = any(@others);
@@ -27,7 +27,7 @@ internal sealed class CaseStore(
 
     private readonly CaseOptions _options = options.Value.Cases;
 
-    /// <summary>Cases in the order of opening, after a position.</summary>
+    /// <summary>Returns the cases after a position, in the order in which they were opened.</summary>
     public async Task<IReadOnlyList<Case>> ListAsync(
         CaseFilter filter, long after, int limit, CancellationToken cancellation)
     {
@@ -55,7 +55,7 @@ internal sealed class CaseStore(
 
     private static string ListSql(CaseFilter filter)
     {
-        // What follows from a filter and is plain enough for an index: closed cases are many.
+        // Add implied conditions that can use an index, because most cases are closed.
         var narrowed = string.Concat(
             filter.Overdue == true || filter.Snoozed == true ? "and c.state in ('open', 'investigating') " : "",
             filter.Snoozed == true ? "and c.snoozed_until > @now " : "",
@@ -94,7 +94,7 @@ internal sealed class CaseStore(
         return (await ReadAsync(connection, caseId, cancellation))?.ToCase(_options, clock.GetUtcNow());
     }
 
-    /// <summary>What was written on a case, oldest first.</summary>
+    /// <summary>Returns the notes of a case, oldest first.</summary>
     public async Task<IReadOnlyList<CaseNote>> ListNotesAsync(
         Guid caseId, long after, int limit, CancellationToken cancellation)
     {
@@ -108,8 +108,8 @@ internal sealed class CaseStore(
         return await database.QueryAsync<CaseNote>(Sql, new { caseId, after, limit }, cancellation);
     }
 
-    /// <summary>Opens a case by hand. Alerts of its customer or device join it from then on.</summary>
-    /// <returns>The case, and whether it is new: the same id opens one case.</returns>
+    /// <summary>Opens a case manually. Later alerts of its customer or device join it.</summary>
+    /// <returns>The case and whether it was created. Repeating an id returns the existing case.</returns>
     public async Task<(Case Case, bool IsNew)> OpenAsync(
         CaseOpening opening, string by, CancellationToken cancellation)
     {
@@ -140,7 +140,7 @@ internal sealed class CaseStore(
         return (row.ToCase(_options, now), isNew);
     }
 
-    /// <summary>Does something with a case, and with its alerts when it is closed or reopened.</summary>
+    /// <summary>Applies a command to a case. Closing or reopening a case also updates its alerts.</summary>
     public async Task<Change<Case>> ApplyAsync(
         Guid caseId, CaseCommand command, Expected expected, string by, CancellationToken cancellation)
     {
@@ -189,7 +189,7 @@ internal sealed class CaseStore(
         return new Change<Case>(ChangeResult.Done, step.Next.ToCase(_options, now));
     }
 
-    /// <summary>Puts the alerts and notes of other active cases into one, and ends the others.</summary>
+    /// <summary>Moves the alerts and notes of other active cases to one case, and marks the others as merged.</summary>
     public async Task<Change<Case>> MergeAsync(
         Guid into, IReadOnlyCollection<Guid> others, Expected expected, string by, CancellationToken cancellation)
     {
@@ -296,7 +296,7 @@ internal sealed class CaseStore(
         }
     }
 
-    // The database keeps microseconds; what a reopening finds by its time must be what was written.
+    // The database stores microseconds. Reopening finds alerts by their closing time, which must match exactly.
     private DateTimeOffset Now()
     {
         var now = clock.GetUtcNow();
@@ -370,7 +370,7 @@ internal sealed class CaseStore(
         return connection.ExecuteAsync(Sql, new { caseId, author, body, now = now.UtcDateTime }, cancellation);
     }
 
-    // Locked first, added up then: an alert that joined meanwhile is seen.
+    // Lock first and compute the totals afterwards, so that an alert that joined in the meantime is included.
     private static async Task<CaseRow?> LockAsync(
         NpgsqlConnection connection, Guid caseId, CancellationToken cancellation)
     {

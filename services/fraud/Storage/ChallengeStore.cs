@@ -4,10 +4,10 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Counts what the challenger said compared with the champion.</summary>
+/// <summary>Compares the challenger's decisions with the champion's.</summary>
 internal sealed class ChallengeStore(NpgsqlDataSource database, TimeProvider clock)
 {
-    /// <summary>The newest days that are counted: more would read for seconds.</summary>
+    /// <summary>The number of recent days that are counted. A longer period would take seconds to read.</summary>
     private const int Days = 30;
 
     public async Task<ChallengeCounts> CountAsync(ModelRole challenger, CancellationToken cancellation)
@@ -36,28 +36,28 @@ internal sealed class ChallengeStore(NpgsqlDataSource database, TimeProvider clo
     }
 }
 
-/// <summary>What a challenger would have done, in the newest 30 days at most.</summary>
+/// <summary>The decisions that a challenger would have made, over at most the last 30 days.</summary>
 internal sealed record ChallengeCounts
 {
-    /// <summary>Payments that it scored.</summary>
+    /// <summary>The number of payments that it scored.</summary>
     [JsonPropertyName("asked")]
     public required long Payments { get; init; }
 
-    /// <summary>Payments that it would have sent to a person.</summary>
+    /// <summary>The number of payments that it would have sent to review.</summary>
     public required long Review { get; init; }
 
-    /// <summary>Payments that it would have refused.</summary>
+    /// <summary>The number of payments that it would have blocked.</summary>
     public required long Block { get; init; }
 
-    /// <summary>Payments about which the champion says something else, or was not asked.</summary>
+    /// <summary>The number of payments on which the champion decided differently or was not used.</summary>
     public required long Differing { get; init; }
 
-    /// <summary>Known frauds among what it would have held.</summary>
+    /// <summary>The number of known frauds that it would have sent to review or blocked.</summary>
     public required long Caught { get; init; }
 
-    /// <summary>Payments known to be genuine among what it would have held.</summary>
+    /// <summary>The number of known genuine payments that it would have sent to review or blocked.</summary>
     public required long Insulted { get; init; }
 
-    /// <summary>Known frauds that it would have let pass.</summary>
+    /// <summary>The number of known frauds that it would have allowed.</summary>
     public required long Missed { get; init; }
 }

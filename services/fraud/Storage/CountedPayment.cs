@@ -6,15 +6,17 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>What of a payment is to be counted in Redis, each part under an id made of the payment's.</summary>
+/// <summary>
+/// The parts of a payment that must be counted in Redis, each under an id derived from the payment id.
+/// </summary>
 /// <param name="PaymentId">The payment.</param>
-/// <param name="Event">As it came first, with the outcome that is known.</param>
-/// <param name="HasAttempt">Whether the attempt is not counted yet.</param>
-/// <param name="HasOutcome">Whether the outcome is known and not counted yet.</param>
+/// <param name="Event">The payment as it first arrived, with its known outcome.</param>
+/// <param name="HasAttempt">Whether the attempt still has to be counted.</param>
+/// <param name="HasOutcome">Whether the outcome is known and still has to be counted.</param>
 internal sealed record CountedPayment(string PaymentId, ShopEvent Event, bool HasAttempt, bool HasOutcome)
 {
-    /// <summary>Looks what is missing of a payment, and stores an outcome that is new.</summary>
-    /// <returns>Null if nothing is missing, or the decision is gone.</returns>
+    /// <summary>Determines which parts of a payment are not counted yet, and stores a newly reported outcome.</summary>
+    /// <returns>Null if everything is counted or the decision no longer exists.</returns>
     public static async Task<CountedPayment?> OfAsync(
         NpgsqlConnection connection, PendingPayment pending, CancellationToken cancellation)
     {
@@ -47,7 +49,7 @@ internal sealed record CountedPayment(string PaymentId, ShopEvent Event, bool Ha
                 cancellation);
         }
 
-        // Counted as it came first, whatever the second arrival says: a rebuild knows no other.
+        // Count the payment as it first arrived, ignoring later differences, because a rebuild sees only that version.
         var first = pending.IsFirst
             ? pending.Event
             : PaymentVector.EventOf(await PaymentLedger.ReadAsync(connection, decision.PaymentId, cancellation));
@@ -55,11 +57,13 @@ internal sealed record CountedPayment(string PaymentId, ShopEvent Event, bool Ha
             decision.PaymentId, first with { Succeeded = outcome }, !decision.AttemptCounted, hasOutcome);
     }
 
-    /// <summary>What payments add together. An outcome adds something only if it is a refusal.</summary>
+    /// <summary>
+    /// Returns the combined feature deltas of the payments. An outcome adds something only if it is a decline.
+    /// </summary>
     public static IReadOnlyList<EntityDelta> Fold(IReadOnlyList<CountedPayment> payments) =>
         [.. FraudFeatures.Attempts.Fold(AttemptsOf(payments)), .. FraudFeatures.Outcomes.Fold(OutcomesOf(payments))];
 
-    /// <summary>Adds to a batch: notes that payments are counted.</summary>
+    /// <summary>Adds commands to a batch that record the payments as counted.</summary>
     public static void Note(NpgsqlBatch batch, IReadOnlyList<CountedPayment> payments)
     {
         RecentChanges.Note(batch, AttemptsOf(payments));

@@ -5,14 +5,14 @@ using Ecom.Fraud.Scoring;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>The way on which a payment came first.</summary>
+/// <summary>The channel through which a payment first arrived.</summary>
 internal enum Arrival
 {
     Bus,
     Request,
 }
 
-/// <summary>A decision as it is stored: once a payment, never changed.</summary>
+/// <summary>A stored decision. There is one per payment, and it never changes.</summary>
 internal sealed record Decision
 {
     public required string PaymentId { get; init; }
@@ -27,37 +27,41 @@ internal sealed record Decision
 
     public required double Score { get; init; }
 
-    /// <summary>Strongest first.</summary>
+    /// <summary>The reasons, strongest first.</summary>
     public required IReadOnlyList<FraudReason> Reasons { get; init; }
 
-    /// <summary>Version of the rules that decided.</summary>
+    /// <summary>The version of the rule set that made the decision.</summary>
     public required string DecidedBy { get; init; }
 
-    /// <summary>The numbers that the rules saw.</summary>
+    /// <summary>The numeric features that the rules evaluated.</summary>
     public required NamedVector Vector { get; init; }
 
-    /// <summary>What the model said; null if it was not asked.</summary>
+    /// <summary>The model's prediction, or null if the model was not used.</summary>
     public ModelOpinion? Opinion { get; init; }
 
-    /// <summary>Version of the policy that made a decision of its score; null if it was not asked.</summary>
+    /// <summary>
+    /// The version of the cost policy applied to the model's score, or null if the model was not used.
+    /// </summary>
     public string? Policy { get; init; }
 
-    /// <summary>Why rules decided alone although there is a model; null if they did not.</summary>
+    /// <summary>The reason why only rules were used although there is a model. Null if there was no fallback.</summary>
     public string? Fallback { get; init; }
 
-    /// <summary>What the challenger said, without effect; null if there was none.</summary>
+    /// <summary>
+    /// The challenger's prediction, which does not affect the decision. Null if there was no challenger.
+    /// </summary>
     public ModelOpinion? Challenger { get; init; }
 
-    /// <summary>The texts that the rules saw.</summary>
+    /// <summary>The text features that the rules evaluated.</summary>
     public IReadOnlyDictionary<string, string> Texts { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>Which of the texts were on which lists.</summary>
+    /// <summary>The text features that were found on lists.</summary>
     public IReadOnlyList<ListHit> Listed { get; init; } = [];
 
-    /// <summary>The shadow rules that held, as code@version; they had no effect.</summary>
+    /// <summary>The shadow rules that matched, as code@version. They did not affect the decision.</summary>
     public IReadOnlyList<string> Shadow { get; init; } = [];
 
-    /// <summary>All that judging it again needs.</summary>
+    /// <summary>The inputs needed to evaluate the payment again.</summary>
     public PaymentFacts Facts => new() { Vector = Vector, Opinion = Opinion, Texts = Texts, Listed = Listed };
 
     public required Arrival Arrival { get; init; }
@@ -70,13 +74,15 @@ internal sealed record Decision
 
     public string? TraceId { get; init; }
 
-    /// <summary>Whether some of what is remembered was lost when it was decided: the vector may lack events.</summary>
+    /// <summary>
+    /// Whether part of the online state was lost at decision time, so that the vector may be missing events.
+    /// </summary>
     public required bool Degraded { get; init; }
 
-    /// <summary>The alert that the payment is in; null if it raised none.</summary>
+    /// <summary>The alert that contains the payment, or null if there is none.</summary>
     public Guid? AlertId { get; init; }
 
-    /// <summary>What the processor said first; null if nothing yet.</summary>
+    /// <summary>The first outcome reported by the payment processor, or null if there is none yet.</summary>
     internal bool? Succeeded { get; init; }
 
     internal bool AttemptCounted { get; init; }

@@ -6,7 +6,7 @@ using NpgsqlTypes;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Writes a decision with its payment.</summary>
+/// <summary>Inserts a decision together with its payment's fields.</summary>
 internal static class DecisionInsert
 {
     private static readonly (string Column, Func<Row, NpgsqlParameter> Value)[] _columns =
@@ -52,11 +52,11 @@ internal static class DecisionInsert
         $"insert into decisions ({string.Join(", ", _columns.Select(column => column.Column))}) "
         + $"values ({string.Join(", ", Enumerable.Range(1, _columns.Length).Select(number => $"${number}"))})";
 
-    /// <summary>Adds the row to a batch, and that its payment is not counted yet.</summary>
-    /// <param name="batch">Where to.</param>
+    /// <summary>Adds commands to a batch that insert the decision and mark its payment as not yet counted.</summary>
+    /// <param name="batch">The batch to add to.</param>
     /// <param name="payment">The payment.</param>
-    /// <param name="decision">The decision on it.</param>
-    /// <param name="vector">The decision's vector as <see cref="VectorStore"/> packs it.</param>
+    /// <param name="decision">The decision on the payment.</param>
+    /// <param name="vector">The decision's vector, packed by <see cref="VectorStore"/>.</param>
     public static void Add(NpgsqlBatch batch, PaymentAttempted payment, Decision decision, byte[] vector)
     {
         const string Uncounted = """

@@ -6,10 +6,10 @@ using Ecom.Fraud.Scoring;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>A row of <c>decisions</c>.</summary>
+/// <summary>A row of the <c>decisions</c> table.</summary>
 internal sealed record DecisionRow
 {
-    // Whether it is counted is looked up row by row: for "not exists" PostgreSQL may read all that an outage left.
+    // The counted flags use a subquery per row. With "not exists", PostgreSQL may scan the whole backlog of an outage.
     public const string Columns = """
         payment_id, order_id, customer_id, amount, currency, base_amount, base_currency, decision, score,
         reasons::text as reasons, decided_by, packed_vector, vector::text as vector, texts::text as texts,
@@ -27,7 +27,8 @@ internal sealed record DecisionRow
         """;
 
     /// <summary>
-    /// Nothing was paid, so that nobody can dispute it: the bank declined, or has not said yet of what was blocked.
+    /// A SQL condition for payments that cannot be disputed because nothing was paid: declined by the bank, or blocked
+    /// with no outcome yet.
     /// </summary>
     public const string NeverPaid = "coalesce(not succeeded, decision = 'Block')";
 
@@ -101,7 +102,7 @@ internal sealed record DecisionRow
 
     public required Guid? AlertId { get; init; }
 
-    /// <param name="vector">The row's vector, as <see cref="VectorStore"/> reads it.</param>
+    /// <param name="vector">The row's vector, read by <see cref="VectorStore"/>.</param>
     public Decision ToDecision(NamedVector vector) => new()
     {
         PaymentId = PaymentId,
@@ -137,7 +138,7 @@ internal sealed record DecisionRow
         OutcomeCounted = OutcomeCounted,
         AlertId = AlertId,
     };
-    /// <summary>An opinion as it is stored in columns.</summary>
+    /// <summary>Creates a prediction from its stored columns.</summary>
     public static ModelOpinion? OpinionOf(int? version, double? score, double? anomaly, string? decision) =>
         version is null || score is null || decision is null ? null : new ModelOpinion
         {

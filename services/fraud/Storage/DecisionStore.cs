@@ -9,10 +9,10 @@ namespace Ecom.Fraud.Storage;
 /// <summary>Reads stored decisions, and everything else that PostgreSQL knows about pending payments.</summary>
 internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased, RingStore rings, VectorStore vectors)
 {
-    /// <summary>A stored decision; null if the payment never came, or its customer was erased.</summary>
+    /// <summary>Returns a stored decision, or null if the payment never arrived or its customer was erased.</summary>
     public async Task<Decision?> FindAsync(string paymentId, CancellationToken cancellation)
     {
-        // Older releases kept ids as they came, blanks and all.
+        // Older releases stored ids without trimming them.
         const string Sql = $"""
             select {DecisionRow.Columns} from decisions
             where payment_id in (@paymentId, @clean)
@@ -56,7 +56,7 @@ internal sealed class DecisionStore(NpgsqlDataSource database, ErasedIds erased,
         Locks.Hold(batch, round.SelectMany(pending => pending.LockKeys));
         batch.Add(Decided, new NpgsqlParameter<string[]> { TypedValue = [.. byId.Keys] });
 
-        // A browser that an erased customer shared stays another customer's.
+        // A browser that was shared with an erased customer remains usable by other customers.
         var question = erased.Ask(batch, round.Select(pending => pending.CustomerOrVisitor));
         var ringQuery = rings.Ask(batch, round.Select(pending => pending.Payment));
         await using var reader = await batch.ExecuteReaderAsync(cancellation);

@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Judges stored vectors again: a decision must follow from what is stored with it.</summary>
+/// <summary>Evaluates stored vectors again to verify that each decision follows from its stored inputs.</summary>
 internal sealed class DecisionVerification(
     NpgsqlDataSource database,
     VectorStore vectors,
@@ -14,10 +14,10 @@ internal sealed class DecisionVerification(
     CurrentModels models,
     PolicyStore policies)
 {
-    /// <summary>Decisions in the order of payment ids.</summary>
-    /// <param name="after">Last payment id of the page before; empty begins.</param>
-    /// <param name="limit">How many at most.</param>
-    /// <param name="cancellation">Ends the query.</param>
+    /// <summary>Verifies a page of decisions, ordered by payment id.</summary>
+    /// <param name="after">The last payment id of the previous page, or an empty string for the first page.</param>
+    /// <param name="limit">The maximum number of decisions.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<VerificationPage> VerifyAsync(string after, int limit, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -52,7 +52,7 @@ internal sealed class DecisionVerification(
         Same = await IsSameAsync(decision, cancellation),
     };
 
-    // From the stored vector alone: the model of the time is asked again, and then the rules of the time.
+    // Uses only the stored vector: first the model of that time scores it, then the rules of that time are evaluated.
     private async Task<bool?> IsSameAsync(Decision decision, CancellationToken cancellation)
     {
         if (await sets.FindAsync(decision.DecidedBy, cancellation) is not { } rules)
@@ -89,7 +89,7 @@ internal sealed class DecisionVerification(
         && decision.Reasons.Count == verdict.Reasons.Count
         && decision.Reasons.Zip(verdict.Reasons, IsSame).All(same => same);
 
-    // The words of rules are kept with them; those of a model are the release's.
+    // Rule texts are stored with the rules, but model texts depend on the release and are not compared.
     private static bool IsSame(FraudReason one, FraudReason other) =>
         one.Code == other.Code
         && (one.Text == other.Text || one.Code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal))
@@ -100,19 +100,19 @@ internal sealed class DecisionVerification(
         BitConverter.DoubleToInt64Bits(one) == BitConverter.DoubleToInt64Bits(other);
 }
 
-/// <summary>A part of the decisions, judged again.</summary>
+/// <summary>A page of verified decisions.</summary>
 internal sealed record VerificationPage
 {
     public required IReadOnlyList<VerifiedDecision> Items { get; init; }
 
-    /// <summary>How many of them do not follow from their vectors.</summary>
+    /// <summary>The number of decisions on this page that could not be reproduced from their vectors.</summary>
     public required int Differing { get; init; }
 
     /// <summary>The cursor of the next page.</summary>
     public required string Next { get; init; }
 }
 
-/// <summary>A decision, judged again.</summary>
+/// <summary>The result of verifying one decision.</summary>
 internal sealed record VerifiedDecision
 {
     public required string PaymentId { get; init; }
@@ -125,17 +125,17 @@ internal sealed record VerifiedDecision
     /// <summary>Whether it is imported history.</summary>
     public required bool Backfill { get; init; }
 
-    /// <summary>Decided while counters were not whole.</summary>
+    /// <summary>Whether the decision was made while the online state was incomplete.</summary>
     public required bool Degraded { get; init; }
 
     public required string DecidedBy { get; init; }
 
-    /// <summary>The version of the model that was asked; null if none was.</summary>
+    /// <summary>The model version that was used, or null if none was.</summary>
     public required int? ModelVersion { get; init; }
 
     /// <summary>
-    /// Whether the model, the policy and the rules of that time say the same again; null if they were not kept: an
-    /// earlier release decided.
+    /// Whether the model, policy and rules of that time give the same result again. Null if they were not stored
+    /// because an earlier release made the decision.
     /// </summary>
     public required bool? Same { get; init; }
 }

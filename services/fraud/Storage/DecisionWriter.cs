@@ -10,8 +10,10 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Stores decisions with all that follows from them, then counts their payments in Redis.</summary>
-/// <remarks>Under the locks of the payments, on the connection that holds them.</remarks>
+/// <summary>
+/// Stores decisions with their alerts, ring changes and messages, then counts their payments in Redis.
+/// </summary>
+/// <remarks>Call it on the connection that holds the payments' locks.</remarks>
 internal sealed class DecisionWriter(
     NpgsqlDataSource database,
     DecisionStore decisions,
@@ -52,14 +54,14 @@ internal sealed class DecisionWriter(
         }
     }
 
-    /// <summary>Counts a payment that was decided and maybe not counted, under the same locks.</summary>
+    /// <summary>Counts a payment that has a decision but may not have been counted, under the same locks.</summary>
     public async Task CountAsync(PaymentAttempted payment, CancellationToken cancellation)
     {
         var pending = new PendingPayment(payment, Arrival.Bus);
         await using var connection = await database.OpenConnectionAsync(cancellation);
         try
         {
-            // Erased meanwhile, if it is gone.
+            // If the decision is gone, the customer was erased in the meantime.
             await decisions.LockAndLoadAsync(connection, [pending], cancellation);
             await CountAsync(connection, [pending], cancellation);
         }
@@ -71,8 +73,8 @@ internal sealed class DecisionWriter(
     }
 
     /// <summary>
-    /// Stores decisions: all that raise nothing and change no ring in one transaction and round trip, each other one in
-    /// a transaction of its own, because of further locks. Each knows its alert afterwards.
+    /// Stores decisions and sets their alert ids. Those that raise no alert and change no ring share one transaction
+    /// and round trip. Each other decision needs further locks and gets its own transaction.
     /// </summary>
     private async Task StoreAsync(
         NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
@@ -98,12 +100,10 @@ internal sealed class DecisionWriter(
         }
     }
 
-    /// <summary>
-    /// Counts those payments of a round that are not counted yet, as they came first, and gives the locks back.
-    /// </summary>
+    /// <summary>Counts the round's uncounted payments as they first arrived, and releases the locks.</summary>
     /// <remarks>
-    /// The outcome has an id of its own: it may be known only at the second arrival. It is stored before it is
-    /// counted, so that a crash in between leaves what the count job, and a rebuild, need.
+    /// The outcome has its own id, because it may be known only on the second arrival. It is stored before it is
+    /// counted, so that the count job and rebuilds can recover from a crash in between.
     /// </remarks>
     private async Task CountAsync(
         NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
@@ -121,7 +121,7 @@ internal sealed class DecisionWriter(
         if (counted.Count > 0)
         {
             await online.ApplyAsync(CountedPayment.Fold(counted), cancellation);
-            // A crash of the server may bring these rows back: they are counted again, which adds nothing.
+            // A database crash may restore these rows. They are then counted again, which has no effect.
             batch.Add($"select set_config('synchronous_commit', 'off', true), {Planner.OnePlan}");
             CountedPayment.Note(batch, counted);
         }
@@ -130,7 +130,7 @@ internal sealed class DecisionWriter(
         await batch.ExecuteNonQueryAsync(cancellation);
     }
 
-    // What every decision writes, alert or not: what else belongs to its transaction goes in here.
+    // The writes common to all decisions, with or without an alert. Add any others for that transaction here.
     private async Task AddAsync(
         NpgsqlBatch batch, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
@@ -146,11 +146,11 @@ internal sealed class DecisionWriter(
     private async Task StoreApartAsync(
         NpgsqlConnection connection, PendingPayment pending, bool raises, CancellationToken cancellation)
     {
-        // What is written here belongs to the payment's trace, not to that of its group.
+        // These writes belong to the payment's trace, not to the batch's.
         Activity.Current = pending.Trace;
         if (pending.Ring is { RingId: not null } ring)
         {
-            // What is one alert depends on the ring: it must not change meanwhile.
+            // Alert grouping depends on the ring, so the ring must not change in the meantime.
             pending.Ring = await rings.HoldAsync(connection, ring, cancellation);
         }
 
@@ -161,7 +161,7 @@ internal sealed class DecisionWriter(
             Outbox.Add(batch, [AlertWriter.Scored(pending.Decision!, pending.Trace?.Id)]);
         }
 
-        // Alerts and cases are not all found by their keys.
+        // Not all alert and case queries are key lookups, so restore normal query planning.
         batch.Add($"select {Planner.UsualPlans}");
         await batch.ExecuteNonQueryAsync(cancellation);
         var alertId = raises

@@ -9,15 +9,15 @@ using Npgsql;
 namespace Ecom.Fraud.Storage;
 
 /// <summary>
-/// Forgets a customer: decisions, alerts, labels, what Redis remembers. Counts of cards, devices and addresses that
-/// others may share stay, without the customer. Doing it again does nothing.
+/// Erases a customer's decisions, alerts, labels and online state. The counts of cards, devices and addresses that
+/// others may share remain, without the customer. It is idempotent.
 /// </summary>
 internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased, TimeProvider clock)
 {
     private const string GuestPayments =
         "select payment_id from decisions where customer_id is null and anonymous_id = @AnonymousId";
 
-    // Alerts that stay, and their events, lose what names the customer or an erased payment.
+    // Removes references to the customer and the erased payments from the remaining alerts and their events.
     private const string Strip = """
         update alerts
         set payment_id = others.payment_id,
@@ -106,7 +106,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         await transaction.CommitAsync(cancellation);
     }
 
-    // Counts the remaining guest payments of a shared browser. Its other events return with the next rebuild.
+    // Recounts the remaining guest payments of a shared browser. Its other events are restored by the next rebuild.
     private async Task RecountAsync(
         NpgsqlConnection connection, string browser, string erasedCustomer, CancellationToken cancellation)
     {
@@ -119,7 +119,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         await online.ApplyAsync([.. deltas.Where(delta => delta.Entity == visitor)], cancellation);
     }
 
-    // Whom nothing else ties is in no ring any more.
+    // Customers who were linked only through this one leave the ring too.
     private static async Task LeaveRingAsync(
         NpgsqlConnection connection, string customerId, CancellationToken cancellation)
     {
@@ -133,7 +133,7 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         await RingSplit.RunAsync(connection, [.. rings.OfType<Guid>()], cancellation);
     }
 
-    // A list entry with a customer's id is personal too; every replica must drop it from memory.
+    // A list entry with a customer id is personal data too, and every replica must drop it from memory.
     private static async Task RemoveFromListsAsync(
         NpgsqlConnection connection, string[] customers, DateTime now, CancellationToken cancellation)
     {
@@ -150,7 +150,8 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
         }
     }
 
-    // A case without alerts goes, notes and events and all; one that has others' alerts goes on without this customer.
+    // Deletes cases without alerts, with their notes and events. A case with other customers' alerts remains, without
+    // this customer.
     private static async Task DeleteCasesAsync(
         NpgsqlConnection connection, string customerId, string[] keys, string[] shared, CancellationToken cancellation)
     {
@@ -177,8 +178,8 @@ internal sealed class Erasure(NpgsqlDataSource database, OnlineFeatures online, 
     }
 
     /// <summary>
-    /// An alert that others' payments are in goes on without this customer, and without the key that it had before its
-    /// ring was seen; one without payments goes, events and all.
+    /// Deletes the payments. An alert that has other customers' payments remains, without this customer and without the
+    /// key it had before its ring was detected. An alert with no payments left is deleted with its events.
     /// </summary>
     private static async Task DeletePaymentsAsync(
         NpgsqlConnection connection, string[] payments, string[] keys, CancellationToken cancellation)

@@ -5,22 +5,24 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Everything that happened to alerts and cases, in one order: exchange, stream, webhooks, audit.</summary>
+/// <summary>
+/// The ordered log of all alert and case events. It feeds the exchange, streams, webhooks and audit history.
+/// </summary>
 /// <remarks>
-/// A position is a cursor only if none appears behind it later. So writers take a lock before they draw positions, and
-/// hold it until they committed; they take it last, for as short as can be.
+/// A position works as a cursor only if no lower position is committed later. Writers therefore take a lock before they
+/// allocate positions and hold it until they commit. They take it last, to hold it as briefly as possible.
 /// </remarks>
 internal sealed class EventLog(NpgsqlDataSource database, TimeProvider clock)
 {
     private const string Columns =
         "position, event_id, kind, version, body, message_type, routing_key, made_by, trace_parent, at";
 
-    /// <summary>Waits until nobody else draws positions, and keeps them away until the transaction ends.</summary>
+    /// <summary>Acquires the exclusive lock for allocating positions, until the transaction ends.</summary>
     public static Task HoldAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
         connection.ExecuteAsync(
             "select pg_advisory_xact_lock(@key)", new { key = Locks.KeyOf("events") }, cancellation);
 
-    /// <summary>Adds events in the open transaction, after <see cref="HoldAsync"/>.</summary>
+    /// <summary>Adds events in the current transaction. Call <see cref="HoldAsync"/> first.</summary>
     public static Task AddAsync(
         NpgsqlConnection connection, IReadOnlyList<NewEvent> events, CancellationToken cancellation)
     {
@@ -58,8 +60,10 @@ internal sealed class EventLog(NpgsqlDataSource database, TimeProvider clock)
     }
 
     /// <summary>Calls <paramref name="read"/> whenever events were added, until it throws or is cancelled.</summary>
-    /// <param name="read">Says whether more are waiting; it is then called again at once.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="read">
+    /// Returns whether more events are waiting, in which case it is called again immediately.
+    /// </param>
+    /// <param name="cancellation">Stops listening.</param>
     public async Task ListenAsync(Func<Task<bool>> read, CancellationToken cancellation)
     {
         await using var listener = await database.OpenConnectionAsync(cancellation);
@@ -70,14 +74,14 @@ internal sealed class EventLog(NpgsqlDataSource database, TimeProvider clock)
             {
                 if (!await read())
                 {
-                    // A replica of an earlier release does not notify.
+                    // Poll as well, because replicas of earlier releases do not notify.
                     await listener.WaitAsync(TimeSpan.FromSeconds(1), cancellation);
                 }
             }
         }
         finally
         {
-            // The connection goes back to the pool: it must not go on listening there.
+            // The connection returns to the pool and must not keep listening.
             if (listener.State == ConnectionState.Open)
             {
                 await listener.ExecuteAsync("unlisten *", null, CancellationToken.None);
@@ -85,14 +89,14 @@ internal sealed class EventLog(NpgsqlDataSource database, TimeProvider clock)
         }
     }
 
-    /// <summary>Position of the newest event; 0 if there is none.</summary>
+    /// <summary>Returns the position of the latest event, or 0 if there is none.</summary>
     public async Task<long> ReadLastAsync(CancellationToken cancellation)
     {
         return await database.ExecuteScalarAsync<long>(
             "select coalesce(max(position), 0) from alert_events", null, cancellation);
     }
 
-    /// <summary>Everything that happened after a position.</summary>
+    /// <summary>Returns the events after a position.</summary>
     public async Task<IReadOnlyList<LoggedEvent>> ListAsync(long after, int limit, CancellationToken cancellation)
     {
         const string Sql = $"select {Columns} from alert_events where position > @after order by position limit @limit";
@@ -100,7 +104,7 @@ internal sealed class EventLog(NpgsqlDataSource database, TimeProvider clock)
         return await database.QueryAsync<LoggedEvent>(Sql, new { after, limit }, cancellation);
     }
 
-    /// <summary>What happened to a case, oldest first.</summary>
+    /// <summary>Returns the events of a case, oldest first.</summary>
     public async Task<IReadOnlyList<LoggedEvent>> ListOfCaseAsync(
         Guid caseId, long after, int limit, CancellationToken cancellation)
     {
@@ -114,7 +118,7 @@ internal sealed class EventLog(NpgsqlDataSource database, TimeProvider clock)
         return await database.QueryAsync<LoggedEvent>(Sql, new { caseId, after, limit }, cancellation);
     }
 
-    /// <summary>What happened to an alert, oldest first.</summary>
+    /// <summary>Returns the events of an alert, oldest first.</summary>
     public async Task<IReadOnlyList<LoggedEvent>> ListOfAlertAsync(
         Guid alertId, long after, int limit, CancellationToken cancellation)
     {
@@ -128,7 +132,7 @@ internal sealed class EventLog(NpgsqlDataSource database, TimeProvider clock)
         return await database.QueryAsync<LoggedEvent>(Sql, new { alertId, after, limit }, cancellation);
     }
 
-    /// <summary>The oldest events that the exchange has not got.</summary>
+    /// <summary>Returns the oldest events that have not been published to the exchange.</summary>
     public async Task<IReadOnlyList<LoggedEvent>> ListUnpublishedAsync(int limit, CancellationToken cancellation)
     {
         const string Sql = $"""

@@ -8,8 +8,10 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Takes in what is no payment: orders, and customers seen on devices and at addresses.</summary>
-/// <remarks>Redis knows each message by its id, so a redelivery adds nothing; sightings are a set.</remarks>
+/// <summary>
+/// Adds non-payment events to the online state: orders, and customers seen on devices and at addresses.
+/// </summary>
+/// <remarks>Redis deduplicates by message id and sightings are a set, so a redelivery has no effect.</remarks>
 internal sealed class FeatureWriter
 {
     private const int MostMessages = 256;
@@ -27,28 +29,31 @@ internal sealed class FeatureWriter
         _groups = new MessageGroups<ReceivedMessage>(MostMessages, RecordAsync, longestGathering: _gathering);
     }
 
-    /// <summary>The definitions of all that is counted but outcomes of payments.</summary>
+    /// <summary>The definitions of all counted features except payment outcomes.</summary>
     public FeatureSet Set { get; }
 
-    /// <summary>Takes a message's events in, together with other messages'.</summary>
+    /// <summary>Records a message's events, batched with other messages.</summary>
     public Task RecordAsync(Guid messageId, IReadOnlyList<ShopEvent> events, CancellationToken cancellation)
     {
         var known = Known(new ReceivedMessage(messageId, events));
         return known.Events.Count == 0 ? Task.CompletedTask : _groups.WriteAsync(known, cancellation);
     }
 
-    /// <summary>Takes messages in at once, in one transaction.</summary>
+    /// <summary>Records messages immediately, in one transaction.</summary>
     public Task RecordAsync(IReadOnlyList<ReceivedMessage> messages, CancellationToken cancellation) =>
         messages.Select(Known).Where(message => message.Events.Count > 0).ToArray() is { Length: > 0 } known
             ? RecordTogetherAsync(known, _online.ApplyAsync, isNew: true, cancellation)
             : Task.CompletedTask;
 
-    /// <summary>Takes messages into one generation only, as a rebuild does.</summary>
+    /// <summary>Records messages in one generation only, for a rebuild.</summary>
     public Task FillAsync(
         RedisFeatureStore store, IEnumerable<ReceivedMessage> messages, CancellationToken cancellation) =>
         RecordTogetherAsync([.. messages.Select(Known)], store.ApplyAsync, isNew: false, cancellation);
 
-    /// <summary>Orders of a browser, and the shop's own events, belong to the customer it turns out to be.</summary>
+    /// <summary>
+    /// Returns whether an event has an owner. A browser's orders and custom events count, because they are attributed
+    /// to its customer after identification.
+    /// </summary>
     public static bool IsOfSomebody(ShopEvent shopEvent) =>
         shopEvent.Customer is not null
         || (shopEvent.Anonymous is not null
@@ -98,7 +103,7 @@ internal sealed class FeatureWriter
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>Adds to a batch: notes where customers were seen.</summary>
+    /// <summary>Adds a command to a batch that records where customers were seen.</summary>
     public static void NoteSightings(NpgsqlBatch batch, IEnumerable<(string Customer, EntityKey Entity)> sightings)
     {
         const string Sql = """
@@ -107,7 +112,7 @@ internal sealed class FeatureWriter
             on conflict do nothing
             """;
 
-        // In one order everywhere, so that two never wait for each other.
+        // Rows are always written in the same order, to prevent deadlocks.
         var rows = sightings.Distinct()
             .OrderBy(row => row.Customer, StringComparer.Ordinal).ThenBy(row => row.Entity.Kind)
             .ThenBy(row => row.Entity.Id, StringComparer.Ordinal).ToArray();
@@ -121,7 +126,9 @@ internal sealed class FeatureWriter
         }
     }
 
-    /// <summary>What an event ties to its customer: whose distinct counts then hold the customer.</summary>
+    /// <summary>
+    /// Returns the entities that an event links to its customer. Their distinct counts include the customer.
+    /// </summary>
     public static IEnumerable<(string Customer, EntityKey Entity)> SightingsOf(ShopEvent shopEvent) =>
         shopEvent.Customer is not { } customer
             ? []
@@ -131,6 +138,6 @@ internal sealed class FeatureWriter
 }
 
 /// <summary>A message with its events.</summary>
-/// <param name="Id">The id that it counts under.</param>
-/// <param name="Events">What it adds.</param>
+/// <param name="Id">The id used for deduplication.</param>
+/// <param name="Events">The message's events.</param>
 internal sealed record ReceivedMessage(Guid Id, IReadOnlyList<ShopEvent> Events);

@@ -3,13 +3,13 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Lists with filters, of which few are used at a time.</summary>
+/// <summary>Runs list queries that have many optional filters, of which few are used at a time.</summary>
 internal static class FilteredList
 {
-    /// <summary>All rows of a statement that is planned for its arguments, however often it runs.</summary>
+    /// <summary>Returns all rows of a statement, which is always planned for its actual arguments.</summary>
     /// <remarks>
-    /// Otherwise PostgreSQL may keep one plan for all arguments after a few calls. Such a plan cannot know that few
-    /// alerts are open, and reads all closed ones before them.
+    /// Otherwise PostgreSQL may switch to a generic plan after a few calls. That plan cannot know that few alerts are
+    /// open, and reads all the closed ones first.
     /// </remarks>
     public static async Task<IReadOnlyList<T>> ReadFilteredAsync<T>(
         this NpgsqlDataSource database, string sql, object arguments, CancellationToken cancellation)

@@ -7,10 +7,10 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Writes and compares generations while events and decisions are being written.</summary>
+/// <summary>Fills and compares generations while events and decisions are being written.</summary>
 internal sealed class GenerationWriter(NpgsqlDataSource database, OnlineFeatures online, RedisEpoch epochs)
 {
-    /// <summary>Waits until every writer under way when this was called has ended.</summary>
+    /// <summary>Waits for all writers that were in flight when it was called.</summary>
     public async Task AwaitWritersAsync(CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -18,11 +18,12 @@ internal sealed class GenerationWriter(NpgsqlDataSource database, OnlineFeatures
         await Locks.HoldErasureAsync(connection, cancellation);
     }
 
-    /// <summary>Puts payments, and their labels, into one generation.</summary>
+    /// <summary>Adds payments and their labels to one generation.</summary>
     /// <remarks>
-    /// With erasures kept away: one before has deleted what is read here, one after takes out what was put in.
+    /// Erasures are locked out: an earlier one has already deleted its rows, and a later one removes what is added
+    /// here.
     /// </remarks>
-    /// <returns>How many of them still exist.</returns>
+    /// <returns>The number of the payments that still exist.</returns>
     public async Task<long> FillAsync(RedisFeatureStore store, string[] paymentIds, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -33,7 +34,7 @@ internal sealed class GenerationWriter(NpgsqlDataSource database, OnlineFeatures
         return payments.Count;
     }
 
-    /// <summary>Computes all that stored payments add to the features: attempts, outcomes and labels.</summary>
+    /// <summary>Computes the feature deltas of stored payments: attempts, outcomes and labels.</summary>
     public static async Task<IReadOnlyList<EntityDelta>> FoldAsync(
         NpgsqlConnection connection, IReadOnlyList<PaymentAttempted> payments, CancellationToken cancellation)
     {
@@ -43,7 +44,7 @@ internal sealed class GenerationWriter(NpgsqlDataSource database, OnlineFeatures
         return [.. CountedPayment.Fold([.. counted]), .. labels];
     }
 
-    /// <summary>Compares entities of two generations while nobody writes.</summary>
+    /// <summary>Compares the entities of two generations while writers are locked out.</summary>
     public async Task<(int Compared, IReadOnlyList<EntityKey> Differing)> CompareAsync(
         int active, int building, int limit, CancellationToken cancellation)
     {

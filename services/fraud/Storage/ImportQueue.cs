@@ -8,12 +8,14 @@ using Npgsql;
 namespace Ecom.Fraud.Storage;
 
 /// <summary>The earliest messages of an imported history.</summary>
-/// <param name="Messages">By the time of their events.</param>
-/// <param name="UntilMs">Time of the next payment behind them: events after it must wait.</param>
+/// <param name="Messages">The messages, ordered by event time.</param>
+/// <param name="UntilMs">The time of the first payment after the page. Later events must wait for it.</param>
 internal sealed record ImportPage(IReadOnlyList<ImportedMessage> Messages, long UntilMs);
 
-/// <summary>Keeps the messages of an imported history, which overtake one another, and gives them in order.</summary>
-/// <remarks>A message is due when none has come for a moment, or when it has waited a few seconds.</remarks>
+/// <summary>
+/// Stores the messages of an imported history, which may arrive out of order, and returns them in event-time order.
+/// </summary>
+/// <remarks>A message is due when no message has arrived for a moment, or when it has waited a few seconds.</remarks>
 internal sealed class ImportQueue
 {
     private const int MostMessages = 256;
@@ -28,9 +30,9 @@ internal sealed class ImportQueue
         _groups = new MessageGroups<ImportedMessage>(MostMessages, InsertAsync);
     }
 
-    /// <summary>Keeps a message, unless it changes nothing.</summary>
-    /// <param name="entry">Its queue, and the id that it counts under.</param>
-    /// <param name="content">The contract message.</param>
+    /// <summary>Stores a message unless it affects no features.</summary>
+    /// <param name="entry">The message's queue and deduplication id.</param>
+    /// <param name="content">The message.</param>
     /// <param name="cancellation">Stops waiting.</param>
     public Task AddAsync(InboxEntry entry, object content, CancellationToken cancellation)
     {
@@ -46,7 +48,7 @@ internal sealed class ImportQueue
             : Task.CompletedTask;
     }
 
-    /// <summary>The earliest messages, as far as they are due.</summary>
+    /// <summary>Returns the earliest messages that are due.</summary>
     public async Task<ImportPage> ReadAsync(int limit, CancellationToken cancellation)
     {
         const string Due = """
@@ -75,10 +77,10 @@ internal sealed class ImportQueue
         return new ImportPage(due, next ?? long.MaxValue);
     }
 
-    /// <summary>Removes the messages of a page that are through; the others wait for their next step.</summary>
+    /// <summary>Removes the page's completed messages, and advances the others to their next step.</summary>
     /// <param name="page">The page.</param>
-    /// <param name="left">Its steps that are still to come.</param>
-    /// <param name="cancellation">Ends the work.</param>
+    /// <param name="left">The page's remaining steps.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public Task AdvanceAsync(ImportPage page, IEnumerable<ImportStep> left, CancellationToken cancellation)
     {
         const string Sql = """
@@ -96,7 +98,7 @@ internal sealed class ImportQueue
         return _database.ExecuteAsync(Sql, arguments, cancellation);
     }
 
-    /// <summary>How many messages wait.</summary>
+    /// <summary>Returns the number of queued messages.</summary>
     public Task<long> CountAsync(CancellationToken cancellation) =>
         _database.ExecuteScalarAsync<long>("select count(*) from imported_messages", null, cancellation);
 

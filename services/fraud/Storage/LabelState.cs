@@ -8,14 +8,15 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Labels as events of the entities of their payments, from the moment they were known.</summary>
+/// <summary>Counts labels as events of their payments' entities, from the time at which they became known.</summary>
 /// <remarks>
-/// A verdict on a payment counts if it differs from the one before: a dispute that says what an analyst had said adds
-/// nothing, and a fraud that was none is taken back. A crash between Redis and the note on it repeats the same ids.
+/// A label counts only if it differs from the previous one: a dispute that repeats an analyst's label adds nothing, and
+/// a fraud label that is corrected is reversed. After a crash between updating Redis and recording that, the same ids
+/// are applied again.
 /// </remarks>
 internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures online)
 {
-    // Labels that wait to be counted, each with what the other labels of its payment said.
+    // The uncounted labels, each with a summary of its payment's other labels.
     private const string Uncounted = """
         select labels.position, labels.payment_id, labels.fraud, labels.known_at, earlier, before,
                before_at, coalesce(labels.known_at < newest_at, false) as is_outdated
@@ -38,11 +39,11 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
         limit @limit
         """;
 
-    /// <summary>Counts labels that are not counted and whose payments are known, oldest first.</summary>
-    /// <param name="after">Position behind which labels are looked at; 0 for all.</param>
-    /// <param name="limit">How many at most.</param>
-    /// <param name="cancellation">Ends the work.</param>
-    /// <returns>How many were counted.</returns>
+    /// <summary>Counts the uncounted labels whose payments have arrived, oldest first.</summary>
+    /// <param name="after">Only labels after this position are considered. Use 0 for all.</param>
+    /// <param name="limit">The maximum number of labels.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <returns>The number of labels processed.</returns>
     public async Task<int> CountAsync(long after, int limit, CancellationToken cancellation)
     {
         const string First = "select min(position) from labels where counted is null and position > @after";
@@ -79,14 +80,14 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
         return rows.Count;
     }
 
-    /// <summary>Position of the newest label; 0 if there is none.</summary>
+    /// <summary>Returns the position of the latest label, or 0 if there is none.</summary>
     public async Task<long> ReadNewestAsync(CancellationToken cancellation)
     {
         return await database.ExecuteScalarAsync<long>(
             "select coalesce(max(position), 0) from labels", null, cancellation);
     }
 
-    /// <summary>What the counted labels of payments add: for a rebuild.</summary>
+    /// <summary>Returns the feature deltas of the payments' counted labels, for a rebuild.</summary>
     public static async Task<IReadOnlyList<EntityDelta>> DeltasOfAsync(
         NpgsqlConnection connection, IReadOnlyList<PaymentAttempted> payments, CancellationToken cancellation)
     {
@@ -119,7 +120,9 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
             cancellation);
     }
 
-    /// <summary>What differs from the verdict before it, of each payment in the order of arrival.</summary>
+    /// <summary>
+    /// Returns the labels that differ from the previous label of the same payment, in order of arrival.
+    /// </summary>
     private static LabelRow[] NewsIn(IEnumerable<LabelRow> rows)
     {
         var last = new Dictionary<string, LabelRow>(StringComparer.Ordinal);
@@ -139,7 +142,7 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
         return [.. news];
     }
 
-    /// <summary>The events of each label, by the id of the first.</summary>
+    /// <summary>Returns the events of each label, keyed by the id of its first event.</summary>
     private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>>[] MessagesOf(
         IEnumerable<PaymentAttempted> payments, IEnumerable<LabelRow> labels)
     {
@@ -151,7 +154,7 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
         ];
     }
 
-    // The first two verdicts differ, and have ids that say which they are.
+    // The first two labels always differ, so their ids are derived from their value.
     private static IReadOnlyList<ShopEvent> EventsOf(ShopEvent payment, LabelRow label)
     {
         var fact = PaymentVector.LabelOf(payment, label.Fraud, label.KnownAt);
@@ -162,7 +165,7 @@ internal sealed class LabelState(NpgsqlDataSource database, OnlineFeatures onlin
     }
 }
 
-/// <summary>A stored label, with what was said of its payment before.</summary>
+/// <summary>A stored label, with the previous label of the same payment.</summary>
 internal sealed record LabelRow
 {
     public required long Position { get; init; }
@@ -173,14 +176,16 @@ internal sealed record LabelRow
 
     public required DateTimeOffset KnownAt { get; init; }
 
-    /// <summary>How many verdicts on the payment counted before.</summary>
+    /// <summary>The number of the payment's labels that were counted before.</summary>
     public required int Earlier { get; init; }
 
-    /// <summary>The last of them; null if there was none.</summary>
+    /// <summary>The value of the previous counted label, or null if there is none.</summary>
     public bool? Before { get; init; }
 
     public DateTimeOffset? BeforeAt { get; init; }
 
-    /// <summary>A newer verdict arrived before this one, as with a late file; silence is no verdict.</summary>
+    /// <summary>
+    /// Whether a newer label arrived before this one, as happens with a late file. Maturity labels are not considered.
+    /// </summary>
     public bool IsOutdated { get; init; }
 }

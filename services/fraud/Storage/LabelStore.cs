@@ -5,52 +5,54 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>A label to be written.</summary>
+/// <summary>A label that has not been stored yet.</summary>
 internal sealed record NewLabel(
     Guid LabelId, string PaymentId, bool Fraud, string Source, string? Reason, DateTimeOffset KnownAt);
 
-/// <summary>What became known of a payment afterwards.</summary>
+/// <summary>A label that says whether a payment turned out to be fraudulent.</summary>
 internal sealed record Label
 {
-    /// <summary>Where it stands in the order of arrival: the cursor.</summary>
+    /// <summary>The position in the order of arrival. It is the paging cursor.</summary>
     public required long Position { get; init; }
 
     public required string PaymentId { get; init; }
 
     public required bool Fraud { get; init; }
 
-    /// <summary>dispute, analyst, or maturity: old enough and not disputed.</summary>
+    /// <summary>The source of the label: dispute, analyst, or maturity (old enough and not disputed).</summary>
     public required string Source { get; init; }
 
     public required string? Reason { get; init; }
 
-    /// <summary>From when on it may be used.</summary>
+    /// <summary>The time from which the label is considered known.</summary>
     public required DateTimeOffset KnownAt { get; init; }
 }
 
-/// <summary>Keeps labels. The id of its dispute or verdict makes each one once.</summary>
+/// <summary>Stores labels, deduplicated by label id.</summary>
 internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
 {
     /// <summary>
-    /// Order of a payment's labels, the one that holds first. What somebody said stands before silence, however late
-    /// it arrived.
+    /// The SQL ordering of a payment's labels, with the effective one first. An explicit label takes precedence over a
+    /// maturity label, however late it arrived.
     /// </summary>
     public const string Newest = "source = 'maturity', known_at desc, position desc";
 
-    // A position is a cursor only if none appears behind it later: readers wait for writers.
+    // A position works as a cursor only if no lower position is committed later, so readers wait for writers.
     private const string Write = "select pg_advisory_xact_lock_shared(hashtext('fraud labels'))";
     private const string Read = "select pg_advisory_xact_lock(hashtext('fraud labels'))";
 
     private static readonly TimeSpan _settling = TimeSpan.FromHours(1);
 
-    // Disputes about goods and bills, in the words of payment processors: the payer was the card's owner.
+    // The processors' reason codes for disputes about goods or billing, in which the cardholder did make the payment.
     private static readonly HashSet<string> _honest = new(StringComparer.OrdinalIgnoreCase)
     {
         "product_not_received", "product_unacceptable", "duplicate", "subscription_canceled", "credit_not_processed",
         "incorrect_account_details", "insufficient_funds", "customer_initiated",
     };
 
-    /// <summary>Whether a dispute says that somebody else paid: any does, unless it is about goods or bills.</summary>
+    /// <summary>
+    /// Returns whether a dispute indicates fraud. Every dispute does unless it is about goods or billing.
+    /// </summary>
     public static bool IsFraud(PaymentDisputed dispute) => dispute.Reason is null || !_honest.Contains(dispute.Reason);
 
     public async Task RecordAsync(PaymentDisputed dispute, CancellationToken cancellation)
@@ -61,14 +63,14 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
         await InsertAsync(connection, label, clock.GetUtcNow(), cancellation);
     }
 
-    /// <summary>Keeps a label that somebody states; its id makes it once.</summary>
+    /// <summary>Stores a label that a client provided, deduplicated by its id.</summary>
     public async Task RecordAsync(NewLabel label, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await InsertAsync(connection, label, clock.GetUtcNow(), cancellation);
     }
 
-    /// <summary>When a payment was attempted; null if it is not known.</summary>
+    /// <summary>Returns the time at which a payment was attempted, or null if the payment is unknown.</summary>
     public async Task<DateTimeOffset?> FindAttemptAsync(string paymentId, CancellationToken cancellation)
     {
         return await database.ExecuteScalarAsync<DateTime?>(
@@ -100,7 +102,7 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
             cancellation);
     }
 
-    /// <summary>A person's verdict on alerts, as a label of each of their payments.</summary>
+    /// <summary>Labels every payment of the alerts with an analyst's conclusion.</summary>
     public static Task LabelAlertsAsync(
         NpgsqlConnection connection,
         Guid[] alertIds,
@@ -122,14 +124,14 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
     }
 
     /// <summary>
-    /// Labels payments as genuine that have no label a time after they were attempted, from that moment on; of those
-    /// that were decided just now, as imported ones, the disputes may still be under way. Of those that were never paid
-    /// no silence says anything: they stay without label.
+    /// Labels payments as genuine, from the end of the maturity period, if they still have no label. Recently assessed
+    /// payments, such as imported ones, are skipped because their disputes may still be in flight. Payments that were
+    /// never paid cannot be disputed and stay unlabelled.
     /// </summary>
-    /// <returns>How many payments were looked at.</returns>
+    /// <returns>The number of payments processed.</returns>
     public async Task<int> MatureAsync(TimeSpan maturity, int limit, CancellationToken cancellation)
     {
-        // Counted, since PostgreSQL may read all labels once for "not exists".
+        // Uses a count, because PostgreSQL may scan all labels for "not exists".
         const string Due = $"""
             select payment_id, attempted_at, not {DecisionRow.NeverPaid} and 0 = (
                 select count(*) from labels where labels.payment_id = decisions.payment_id) as is_genuine
@@ -170,7 +172,7 @@ internal sealed class LabelStore(NpgsqlDataSource database, TimeProvider clock)
         return due.Count;
     }
 
-    /// <summary>Labels in the order of arrival, after a position.</summary>
+    /// <summary>Returns the labels after a position, in order of arrival.</summary>
     public async Task<IReadOnlyList<Label>> ListAsync(long after, int limit, CancellationToken cancellation)
     {
         const string Sql = """

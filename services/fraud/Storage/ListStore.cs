@@ -5,15 +5,15 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Lists and what is on them.</summary>
+/// <summary>Stores lists and their entries.</summary>
 internal sealed class ListStore(NpgsqlDataSource database, RuleChanges changes, TimeProvider clock)
 {
-    /// <summary>How many entries may count at once, over all lists: every replica holds them in memory.</summary>
+    /// <summary>The maximum number of unexpired entries across all lists. Every replica holds them in memory.</summary>
     public const int MostEntries = 200_000;
 
     private const string EntryColumns = "position, list, value, reason, author, added_at, expires_at";
 
-    /// <summary>All lists by name.</summary>
+    /// <summary>Returns all lists, ordered by name.</summary>
     public async Task<IReadOnlyList<EntityList>> ListAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -28,15 +28,15 @@ internal sealed class ListStore(NpgsqlDataSource database, RuleChanges changes, 
             Sql, new { Now = clock.GetUtcNow().UtcDateTime }, cancellation)];
     }
 
-    /// <summary>The kind of a list's values; null if there is no such list.</summary>
+    /// <summary>Returns the kind of value on a list, or null if the list does not exist.</summary>
     public async Task<string?> FindEntityAsync(string name, CancellationToken cancellation)
     {
         return await database.ExecuteScalarAsync<string?>(
             "select entity from lists where name = @name", new { name }, cancellation);
     }
 
-    /// <summary>Makes a list.</summary>
-    /// <returns>Null if there is one of the name.</returns>
+    /// <summary>Creates a list.</summary>
+    /// <returns>Null if a list with that name already exists.</returns>
     public Task<EntityList?> CreateAsync(EntityList list, CancellationToken cancellation) => changes.RunAsync(
         async (connection, now) =>
         {
@@ -61,7 +61,7 @@ internal sealed class ListStore(NpgsqlDataSource database, RuleChanges changes, 
         },
         cancellation);
 
-    /// <summary>Puts a value on a list, or updates its reason and expiry.</summary>
+    /// <summary>Adds a value to a list, or updates its reason and expiry.</summary>
     public Task<ChangeResult<ListEntry>> AddAsync(
         string list, ListEntry entry, CancellationToken cancellation) => changes.RunAsync(
         async (connection, now) =>
@@ -99,7 +99,7 @@ internal sealed class ListStore(NpgsqlDataSource database, RuleChanges changes, 
         cancellation);
 
     /// <summary>Removes an entry from a list.</summary>
-    /// <returns>False if it is not there.</returns>
+    /// <returns>False if the entry does not exist.</returns>
     public Task<bool> RemoveAsync(string list, long position, string by, CancellationToken cancellation) =>
         changes.RunAsync(
             async (connection, now) =>
@@ -117,7 +117,7 @@ internal sealed class ListStore(NpgsqlDataSource database, RuleChanges changes, 
             },
             cancellation);
 
-    /// <summary>Entries of a list in the order of their positions, expired ones too.</summary>
+    /// <summary>Returns a page of a list's entries by position, including expired ones.</summary>
     public async Task<IReadOnlyList<ListEntry>> PageAsync(
         string list, long after, int limit, CancellationToken cancellation)
     {
@@ -131,7 +131,7 @@ internal sealed class ListStore(NpgsqlDataSource database, RuleChanges changes, 
         return await database.ReadFilteredAsync<ListEntry>(Sql, new { list, after, limit }, cancellation);
     }
 
-    /// <summary>Every value that counts.</summary>
+    /// <summary>Returns all unexpired entries.</summary>
     public async Task<IReadOnlyList<ListedValue>> ReadLiveAsync(CancellationToken cancellation)
     {
         const string Sql = """

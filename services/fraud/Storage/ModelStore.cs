@@ -8,10 +8,10 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Which versions of the model serve, in which role, and what was done to them.</summary>
+/// <summary>Stores the served model versions, their roles and their audit log.</summary>
 internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
 {
-    /// <summary>Who suspends and resumes in the record, when it is no person.</summary>
+    /// <summary>The name recorded in the audit log for automatic suspensions and resumptions.</summary>
     public const string Guard = "drift guard";
 
     private const string Remember = """
@@ -21,7 +21,7 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
         """;
 
     /// <summary>
-    /// Makes a promoted version the champion; an older promotion loses. It inherits no suspension.
+    /// Makes a promoted version the champion and clears any suspension. An older promotion is ignored.
     /// </summary>
     public async Task PromoteAsync(ModelPromoted promoted, CancellationToken cancellation)
     {
@@ -60,9 +60,9 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>Makes a version the challenger; it is not if it is champion already.</summary>
-    /// <param name="challenger">The version; null: there is none any more.</param>
-    /// <param name="cancellation">Ends the write.</param>
+    /// <summary>Makes a version the challenger, unless it is already the champion.</summary>
+    /// <param name="challenger">The version, or null to remove the challenger.</param>
+    /// <param name="cancellation">Cancels the write.</param>
     public async Task ChallengeAsync(StoredModel? challenger, CancellationToken cancellation)
     {
         const string Clear = "delete from model_roles where role = 'challenger'";
@@ -96,10 +96,10 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>Suspends the champion, so that rules decide alone.</summary>
+    /// <summary>Suspends the champion, so that only rules are used.</summary>
     /// <returns>
-    /// Whether it is suspended by this: false if that version is not champion, or is suspended already, unless a person
-    /// takes over what the guard suspended.
+    /// False if the version is not the champion or is already suspended. A manual suspension can replace an automatic
+    /// one.
     /// </returns>
     public async Task<bool> SuspendAsync(int version, string reason, string by, CancellationToken cancellation)
     {
@@ -108,9 +108,9 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
     }
 
     /// <summary>
-    /// Puts a suspended model back into service. When a person does, the guard leaves it alone from then on.
+    /// Resumes a suspended model. After a manual resumption, the model is no longer suspended automatically.
     /// </summary>
-    /// <returns>Whether it does by this: false if that version is not champion, or not suspended.</returns>
+    /// <returns>False if the version is not the champion or is not suspended.</returns>
     public async Task<bool> ResumeAsync(int version, string reason, string by, CancellationToken cancellation)
     {
         const string Sql = """
@@ -129,14 +129,14 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
     }
 
     /// <summary>
-    /// Stores the champion's drift and suspends it if there is an objection. A new suspension or alarm requests a
-    /// training.
+    /// Stores the champion's drift and suspends it if a reason is given. A new suspension or alarm requests a training
+    /// run.
     /// </summary>
     /// <param name="champion">The champion.</param>
-    /// <param name="drift">What was found.</param>
-    /// <param name="objection">Why it must not decide; null if it may.</param>
-    /// <param name="cancellation">Ends the write.</param>
-    /// <returns>Whether it is suspended by this.</returns>
+    /// <param name="drift">The measured drift.</param>
+    /// <param name="objection">The reason to suspend the model, or null if there is none.</param>
+    /// <param name="cancellation">Cancels the write.</param>
+    /// <returns>Whether this call suspended the model.</returns>
     public async Task<bool> WatchAsync(
         ModelRole champion, ModelDrift drift, string? objection, CancellationToken cancellation)
     {
@@ -154,7 +154,7 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
             connection, champion.Version, objection, Guard, drift.MeasuredAt, cancellation);
         if (isSuspended || (drift.Alarm is not null && champion.ReadDrift()?.Alarm is null))
         {
-            // Once a suspension or alarm: training knows runs by their ids.
+            // One run per suspension or alarm. The training service deduplicates runs by id.
             var request = new TrainModel
             {
                 RunId = PaymentIds.Training(champion.Version, drift.MeasuredAt),
@@ -181,7 +181,7 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
         return await database.QueryAsync<ModelRole>(Sql, null, cancellation);
     }
 
-    /// <returns>Null if no such version was ever served.</returns>
+    /// <returns>Null if the version was never served.</returns>
     public async Task<StoredModel?> FindAsync(int version, CancellationToken cancellation)
     {
         return await database.QuerySingleOrDefaultAsync<StoredModel>(
@@ -190,7 +190,7 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
             cancellation);
     }
 
-    /// <summary>What was done, newest first.</summary>
+    /// <summary>Returns the audit log, newest first.</summary>
     public async Task<IReadOnlyList<ModelChange>> ListChangesAsync(int limit, CancellationToken cancellation)
     {
         const string Sql = """
@@ -225,7 +225,7 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
     }
 }
 
-/// <summary>Where a version comes from.</summary>
+/// <summary>A model version and the location of its artefact.</summary>
 internal sealed record StoredModel
 {
     public required int Version { get; init; }
@@ -237,7 +237,7 @@ internal sealed record StoredModel
     public required string ArtefactSha256 { get; init; }
 }
 
-/// <summary>A version in its role.</summary>
+/// <summary>A model version that is the champion or the challenger.</summary>
 internal sealed record ModelRole
 {
     /// <summary>champion or challenger.</summary>
@@ -259,10 +259,12 @@ internal sealed record ModelRole
 
     public required string? SuspendedBy { get; init; }
 
-    /// <summary>When a person let it decide again, against the guard; null if none did.</summary>
+    /// <summary>
+    /// The time at which an analyst resumed the model, overriding automatic suspension. Null if none did.
+    /// </summary>
     public required DateTimeOffset? TrustedAt { get; init; }
 
-    /// <summary>JSON of a <see cref="ModelDrift"/>; null until it was looked at.</summary>
+    /// <summary>A <see cref="ModelDrift"/> as JSON, or null until the first check.</summary>
     public required string? Drift { get; init; }
 
     public StoredModel Model => new()
@@ -277,7 +279,7 @@ internal sealed record ModelRole
         Drift is null ? null : JsonSerializer.Deserialize<ModelDrift>(Drift, JsonSerializerOptions.Web);
 }
 
-/// <summary>What was done to a version.</summary>
+/// <summary>An entry in the audit log of model versions.</summary>
 internal sealed record ModelChange
 {
     /// <summary>The version of the model.</summary>

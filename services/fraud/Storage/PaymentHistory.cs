@@ -11,23 +11,27 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>What became known of a payment.</summary>
-/// <param name="At">From when on it may be used.</param>
-/// <param name="Fraud">Fraud, or genuine.</param>
+/// <summary>A label of a past payment.</summary>
+/// <param name="At">The time from which the label is considered known.</param>
+/// <param name="Fraud">True for fraud, false for genuine.</param>
 internal readonly record struct PastLabel(DateTimeOffset At, bool Fraud);
 
-/// <summary>Decided payments as training wants them: vectors, labels with their arrival, nobody's name.</summary>
+/// <summary>
+/// Reads assessed payments for training: vectors and labels with their arrival times, without any identifiers.
+/// </summary>
 internal sealed class PaymentHistory(
     NpgsqlDataSource database, VectorStore vectors, RuleSetStore sets, IOptions<FraudOptions> options)
 {
     private const int PaymentsAtOnce = 1_000;
     private static readonly string[] _names = [.. PaymentVector.Names];
 
-    /// <summary>A head, then the payments with <c>from ≤ time &lt; to</c>, oldest first; all of one instant.</summary>
+    /// <summary>
+    /// Returns a header and then the payments with <c>from ≤ time &lt; to</c>, oldest first, from one consistent
+    /// snapshot.
+    /// </summary>
     /// <remarks>
-    /// What was decided without its history is left out: its vector says "new" of what was only not known.
-    /// Whoever never paid disputes nothing: such a payment comes only if somebody said what it was, and with that
-    /// label alone it may be learnt from.
+    /// Degraded decisions are omitted, because their vectors treat entities with lost history as new. A payment that
+    /// was never paid cannot be disputed, so it is included only if it has an explicit label.
     /// </remarks>
     public async IAsyncEnumerable<object> ReadAsync(
         DateTimeOffset? from, DateTimeOffset? to, [EnumeratorCancellation] CancellationToken cancellation)
@@ -70,7 +74,8 @@ internal sealed class PaymentHistory(
         }
     }
 
-    // By pages, so that the index gives the order: sorting years of vectors would take their size again on the disk.
+    // Reads in pages so that the index provides the order. Sorting years of vectors would need their full size again on
+    // disk.
     private static async Task<List<Row>> ReadPageAsync(
         NpgsqlConnection connection, DateTime at, string after, DateTimeOffset? to, CancellationToken cancellation)
     {
@@ -134,7 +139,7 @@ internal sealed class PaymentHistory(
                 LabelFrauds ?? [], (at, fraud) => new PastLabel(new DateTimeOffset(at), fraud))],
         };
 
-        // A score that a model had a part in is made again without it, unless the rules of its time are gone.
+        // A score that includes a model's is recomputed without it, unless the rule set of that time is unavailable.
         private double ScoreOf(IReadOnlyDictionary<string, double?> vector, RuleSet? rules) =>
             TextsBesideModel is null || rules is null ? Score : rules.Judge(new PaymentFacts
             {
@@ -145,36 +150,38 @@ internal sealed class PaymentHistory(
     }
 }
 
-/// <summary>One payment; a line of the NDJSON answer.</summary>
+/// <summary>One payment, as a line of the NDJSON response.</summary>
 internal sealed record PastPaymentLine
 {
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>The vector that was decided on; null is missing.</summary>
+    /// <summary>The feature values that the decision was based on. Null means missing.</summary>
     public required double?[] Values { get; init; }
 
-    /// <summary>What the rules of its time make of it without a model, 0 to 1.</summary>
+    /// <summary>The score from the rules of that time without a model, from 0 to 1.</summary>
     public required double Score { get; init; }
 
-    /// <summary>Number of its card within this answer; without card, of its customer or visitor.</summary>
+    /// <summary>
+    /// A number that identifies the card within this response. Without a card, it identifies the customer or visitor.
+    /// </summary>
     public required int Card { get; init; }
 
-    /// <summary>Nothing was paid: the bank declined, or the shop kept to a decision to block.</summary>
+    /// <summary>Whether nothing was paid, because the bank declined the payment or the shop blocked it.</summary>
     public required bool Refused { get; init; }
 
-    /// <summary>What a dispute or a person said of it, oldest first.</summary>
+    /// <summary>The labels from disputes and analysts, oldest first.</summary>
     public required IReadOnlyList<PastLabel> Labels { get; init; }
 }
 
-/// <summary>The first line of the payments: what their values are.</summary>
+/// <summary>The first line of the payment history, which describes the values.</summary>
 internal sealed record PaymentHistoryHead
 {
-    /// <summary>Names of the features in the order of the values.</summary>
+    /// <summary>The feature names, in the order of the values.</summary>
     public required IReadOnlyList<string> Names { get; init; }
 
-    /// <summary>Those of them that no label enters: for models of anomalies.</summary>
+    /// <summary>The features that do not depend on labels, for use by anomaly models.</summary>
     public required IReadOnlyList<string> Unlabelled { get; init; }
 
-    /// <summary>Days after which a payment without a label counts as genuine.</summary>
+    /// <summary>The number of days after which an unlabelled payment counts as genuine.</summary>
     public required double LabelMaturityDays { get; init; }
 }

@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Reads payments back from their decisions: as much of each as online state is made of.</summary>
+/// <summary>Reconstructs payments from their stored decisions, with the fields that the online state needs.</summary>
 internal sealed class PaymentLedger(NpgsqlDataSource database)
 {
     private const string Columns = """
@@ -20,7 +20,7 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
             "select count(*) from decisions", null, cancellation, timeoutSeconds: 0);
     }
 
-    /// <summary>One payment, which was decided.</summary>
+    /// <summary>Reads a payment that has a decision.</summary>
     public static async Task<PaymentAttempted> ReadAsync(
         NpgsqlConnection connection, string paymentId, CancellationToken cancellation)
     {
@@ -29,7 +29,7 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
         return (await connection.QuerySingleAsync<PaymentRow>(Sql, new { paymentId }, cancellation)).ToPayment();
     }
 
-    /// <summary>Those of some payments that were decided.</summary>
+    /// <summary>Reads those of the given payments that have a decision.</summary>
     public static async Task<IReadOnlyList<PaymentAttempted>> ReadManyAsync(
         NpgsqlConnection connection, string[] paymentIds, CancellationToken cancellation)
     {
@@ -40,8 +40,8 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// The payments that follow one: those of guests first, then customer by customer, so that a rebuild writes a
-    /// customer's cards and devices once. Fewer than the limit at the end.
+    /// Returns the payments after a key: guests first, then grouped by customer, so that a rebuild writes each
+    /// customer's cards and devices once. The last page has fewer than the limit.
     /// </summary>
     public async Task<IReadOnlyList<PaymentKey>> ListAfterAsync(
         PaymentKey after, int limit, CancellationToken cancellation)
@@ -70,8 +70,8 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// Payments decided before an instant whose attempt or outcome is not noted as counted, by id: after an outage of
-    /// Redis they are many.
+    /// Returns payments assessed before the given time whose attempt or outcome is not recorded as counted, by id.
+    /// There are many after a Redis outage.
     /// </summary>
     public async Task<IReadOnlyList<PaymentAttempted>> ReadUncountedAsync(
         DateTimeOffset before, int limit, CancellationToken cancellation)
@@ -87,16 +87,16 @@ internal sealed class PaymentLedger(NpgsqlDataSource database)
     }
 }
 
-/// <summary>The place of a payment in a rebuild.</summary>
+/// <summary>The sort key of a payment in a rebuild.</summary>
 /// <param name="CustomerId">Null for a guest.</param>
 /// <param name="PaymentId">The payment.</param>
 internal sealed record PaymentKey(string? CustomerId, string PaymentId)
 {
-    /// <summary>Before all payments.</summary>
+    /// <summary>The key before all payments.</summary>
     public static PaymentKey Start { get; } = new(null, "");
 }
 
-/// <summary>What a stored decision says of its payment.</summary>
+/// <summary>The payment fields of a stored decision.</summary>
 internal sealed record PaymentRow
 {
     public required string PaymentId { get; init; }

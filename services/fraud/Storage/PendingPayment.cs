@@ -6,11 +6,11 @@ using Ecom.Fraud.Rings;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>A payment that waits for its decision, alone or together with others.</summary>
+/// <summary>A payment that is waiting for its decision, alone or in a batch.</summary>
 internal sealed class PendingPayment
 {
-    /// <param name="payment">As it came, in the current trace.</param>
-    /// <param name="arrival">The way it came.</param>
+    /// <param name="payment">The payment as it arrived in the current trace.</param>
+    /// <param name="arrival">The channel through which it arrived.</param>
     public PendingPayment(PaymentAttempted payment, Arrival arrival)
     {
         Payment = payment with { AttemptedAt = StoredTime.Of(payment.AttemptedAt) };
@@ -20,33 +20,37 @@ internal sealed class PendingPayment
         Trace = Activity.Current is { Recorded: true } current ? current : null;
     }
 
-    /// <summary>The payment; without its customer, once it is known that the customer was erased.</summary>
+    /// <summary>The payment. Its customer is removed if that customer turns out to be erased.</summary>
     public PaymentAttempted Payment { get; private set; }
 
-    /// <summary>The engine event of the payment.</summary>
+    /// <summary>The feature engine event of the payment.</summary>
     public ShopEvent Event { get; private set; }
 
     public Arrival Arrival { get; }
 
-    /// <summary>The trace that it came in, if that is kept: a group's payments have traces of their own.</summary>
+    /// <summary>
+    /// The trace in which the payment arrived, if it is sampled. Each payment in a batch has its own trace.
+    /// </summary>
     public Activity? Trace { get; }
 
-    /// <summary>Keys of the locks on the payment and on what no other payment may change meanwhile.</summary>
+    /// <summary>
+    /// The lock keys of the payment and of the entities that no other payment may change in the meantime.
+    /// </summary>
     public IReadOnlyList<long> LockKeys { get; }
 
-    /// <summary>Whether the customer was erased: it is judged as a stranger's, and nothing of it is kept.</summary>
+    /// <summary>Whether the customer was erased. The payment is then assessed anonymously and not stored.</summary>
     public bool IsStrangers { get; private set; }
 
-    /// <summary>Whose erasure would make it a stranger's; null if nobody is known.</summary>
+    /// <summary>The id to check for erasure, or null if the payment has neither a customer nor a visitor.</summary>
     public string? CustomerOrVisitor => Payment.CustomerId ?? Payment.AnonymousId;
 
-    /// <summary>What it does to the rings; null if it has no customer, or nothing that could tie it.</summary>
+    /// <summary>The payment's changes to the rings, or null if it has no customer or no links.</summary>
     public RingPlan? Ring { get; set; }
 
-    /// <summary>What was decided, now or earlier; null as long as nothing was.</summary>
+    /// <summary>The new or previously stored decision, or null while there is none.</summary>
     public Decision? Decision { get; private set; }
 
-    /// <summary>Whether it is the arrival on which it was decided.</summary>
+    /// <summary>Whether the decision was made on this arrival.</summary>
     public bool IsFirst { get; private set; }
 
     public void ForgetCustomer()
@@ -57,10 +61,10 @@ internal sealed class PendingPayment
     }
 
     /// <summary>
-    /// Takes what is stored of it; null if nothing is: what an attempt that failed had made is forgotten.
+    /// Sets the stored decision, or null if there is none. This discards the decision of a failed attempt.
     /// </summary>
     public void Take(Decision? stored) => (Decision, IsFirst) = (stored, false);
 
-    /// <summary>Takes the decision that was made on it.</summary>
+    /// <summary>Sets a newly made decision.</summary>
     public void Decide(Decision made) => (Decision, IsFirst) = (made, true);
 }

@@ -8,29 +8,29 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Every policy that was in force: by which old decisions are judged again.</summary>
+/// <summary>Stores every cost policy that has been active, so that old decisions can be verified.</summary>
 internal sealed class PolicyStore(
     NpgsqlDataSource database, Shop shop, IOptions<FraudOptions> options, TimeProvider clock)
 {
     private const string Current = "select content from policies order by position desc limit 1";
 
-    // They never change, and few are asked for.
+    // Policies never change and few are requested, so they are cached indefinitely.
     private readonly ConcurrentDictionary<string, CostPolicy?> _known = new(StringComparer.Ordinal);
 
-    /// <summary>Puts the configured costs in force, at the price that a look has.</summary>
+    /// <summary>Activates the configured costs with the current review price.</summary>
     public async Task TakeOverAsync(CancellationToken cancellation)
     {
         var content = await database.ExecuteScalarAsync<string?>(Current, null, cancellation);
         await SetPriceAsync(content is null ? 0 : Read(content).ReviewPrice, cancellation);
     }
 
-    /// <summary>The policy in force.</summary>
+    /// <summary>Returns the active policy.</summary>
     public async Task<CostPolicy> ReadCurrentAsync(CancellationToken cancellation)
     {
         return Read(await database.QuerySingleAsync<string>(Current, null, cancellation));
     }
 
-    /// <summary>Puts another price of a look in force, with the configured costs.</summary>
+    /// <summary>Activates a policy with the configured costs and a new review price.</summary>
     public async Task SetPriceAsync(double price, CancellationToken cancellation)
     {
         const string Sql = """
@@ -46,7 +46,7 @@ internal sealed class PolicyStore(
             cancellation);
     }
 
-    /// <returns>Null if no policy of that version was ever in force.</returns>
+    /// <returns>Null if no policy with that version was ever active.</returns>
     public async Task<CostPolicy?> FindAsync(string version, CancellationToken cancellation)
     {
         const string Sql = "select content from policies where version = @version limit 1";

@@ -9,19 +9,18 @@ using Npgsql;
 namespace Ecom.Fraud.Storage;
 
 /// <summary>
-/// Measures each version's scores by the labels of payments that are old enough to have one, of the champion and of the
-/// challenger alike, and announces it.
+/// Measures the champion's and challenger's scores against matured labels, and publishes the results.
 /// </summary>
 /// <remarks>
-/// A week of payments, again each day: the last one whose labels have matured. Refused payments without a person's
-/// verdict have no label, so that champion and challenger are judged on what was let through or looked at.
+/// Each day it measures the latest week whose labels have matured. Unpaid payments have no label unless an analyst
+/// added one, so both models are evaluated on payments that were allowed or reviewed.
 /// </remarks>
 internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOptions<FraudOptions> options)
 {
     private static readonly TimeSpan _window = TimeSpan.FromDays(7);
 
-    /// <summary>Measures the newest window whose labels have matured, if it was not yet.</summary>
-    /// <returns>How many versions were measured.</returns>
+    /// <summary>Measures the latest window whose labels have matured, unless it was measured already.</summary>
+    /// <returns>The number of versions measured.</returns>
     public async Task<int> MeasureAsync(DateTimeOffset now, CancellationToken cancellation)
     {
         var due = now - options.Value.LabelMaturity - TimeSpan.FromDays(1);
@@ -47,7 +46,7 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
         return measured.Length;
     }
 
-    /// <summary>What was measured, newest first.</summary>
+    /// <summary>Returns the measurements, newest first.</summary>
     public async Task<IReadOnlyList<ModelOutcomes>> ListAsync(int limit, CancellationToken cancellation)
     {
         const string Sql = """
@@ -139,7 +138,7 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
     }
 }
 
-/// <summary>How true the scores of a version were over a week of payments.</summary>
+/// <summary>The quality of a model version's scores over one week of payments.</summary>
 internal sealed record ModelOutcomes
 {
     /// <summary>The version of the model.</summary>
@@ -152,6 +151,6 @@ internal sealed record ModelOutcomes
     /// <summary>The quality metrics by name.</summary>
     public required IReadOnlyDictionary<string, double> Metrics { get; init; }
 
-    /// <summary>Payments with a label that it rests on.</summary>
+    /// <summary>The number of labelled payments that the metrics are based on.</summary>
     public required int Payments { get; init; }
 }

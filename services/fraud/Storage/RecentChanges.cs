@@ -11,13 +11,14 @@ using Message = System.Collections.Generic.KeyValuePair<
 namespace Ecom.Fraud.Storage;
 
 /// <summary>
-/// What was counted in Redis during the last minutes, to be counted again if Redis loses it: table
-/// <c>recent_changes</c>.
+/// Records the last few minutes of Redis updates in the <c>recent_changes</c> table, so that they can be replayed if
+/// Redis loses them.
 /// </summary>
-/// <remarks>The bus brings most of it, and decisions don't tell when they were counted.</remarks>
+/// <remarks>Most updates come from the bus, and decisions do not record when they were counted.</remarks>
 internal sealed class RecentChanges(NpgsqlDataSource database, FeatureWriter writer)
 {
-    // One or two positions are drawn a second, none while Redis is away: what a crash or a fail-over costs is less.
+    // One or two positions are allocated per second, and none while Redis is unavailable. A crash or failover loses
+    // fewer than this.
     private const int Kept = 300;
     private const int DeltasAtOnce = 500;
 
@@ -25,18 +26,21 @@ internal sealed class RecentChanges(NpgsqlDataSource database, FeatureWriter wri
         new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
     /// <summary>
-    /// Adds to a batch: notes what is counted. Redis must have it when the batch, or its transaction, is committed.
+    /// Adds commands to a batch that record the counted messages. Redis must have them before the batch or its
+    /// transaction commits.
     /// </summary>
-    /// <param name="batch">Where to.</param>
-    /// <param name="messages">Ids that count once, with their events.</param>
-    /// <param name="areOutcomes">Whether they are outcomes of payments, which have definitions of their own.</param>
+    /// <param name="batch">The batch to add to.</param>
+    /// <param name="messages">The deduplication ids with their events.</param>
+    /// <param name="areOutcomes">
+    /// Whether the events are payment outcomes, which have their own feature definitions.
+    /// </param>
     public static void Note(NpgsqlBatch batch, IReadOnlyList<Message> messages, bool areOutcomes = false)
     {
         const string Sql = "insert into recent_changes (outcomes, messages) values ($1, $2)";
 
         if (messages.Any(message => message.Value.Count > 0))
         {
-            // Only a transaction with an id is known to run: it must have one before it takes its position.
+            // Only a transaction with an id is visible as running, so it must get one before it takes its position.
             batch.Add("select pg_current_xact_id()");
             batch.Add(
                 Sql,
@@ -45,14 +49,15 @@ internal sealed class RecentChanges(NpgsqlDataSource database, FeatureWriter wri
         }
     }
 
-    /// <summary>Counts in one generation, again, what was counted from a position on.</summary>
-    /// <returns>How many messages; null if not all of them are known any more.</returns>
+    /// <summary>Replays the changes from a position onwards into one generation.</summary>
+    /// <returns>The number of messages, or null if some have already been pruned.</returns>
     public async Task<long?> RepeatAsync(RedisFeatureStore store, long from, CancellationToken cancellation)
     {
         const string IsKnown = "select @from >= last_value - @Kept from positions";
         const string Sql = "select outcomes, messages from recent_changes where position >= $1";
 
-        // With erasures kept away: one before has deleted what is read here, one after takes out what was put in.
+        // Erasures are locked out: an earlier one has already deleted its rows, and a later one removes what is added
+        // here.
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await Locks.ShareErasureAsync(connection, cancellation);
@@ -72,7 +77,7 @@ internal sealed class RecentChanges(NpgsqlDataSource database, FeatureWriter wri
             var messages = JsonSerializer.Deserialize<Message[]>(row.GetFieldValue<byte[]>(1), _json)!;
             var set = row.GetBoolean(0) ? FraudFeatures.Outcomes : writer.Set;
 
-            // Folded row by row: a message that was tried twice is in two of them.
+            // Fold each row separately, because a retried message appears in two rows.
             deltas.AddRange(set.Fold(messages));
             done += messages.Length;
             if (deltas.Count >= DeltasAtOnce)
@@ -86,7 +91,7 @@ internal sealed class RecentChanges(NpgsqlDataSource database, FeatureWriter wri
         return done;
     }
 
-    /// <summary>Forgets what Redis has surely on disk by now.</summary>
+    /// <summary>Deletes changes that are old enough for Redis to have persisted them.</summary>
     public Task PruneAsync(CancellationToken cancellation) => database.ExecuteAsync(
         "delete from recent_changes where position < (select last_value - @Kept from positions)",
         new { Kept },

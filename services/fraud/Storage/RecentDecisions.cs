@@ -5,12 +5,14 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Reads what was decided lately: what drift and the price of a look are made of.</summary>
+/// <summary>Reads the recent decisions from which drift and the review price are computed.</summary>
 internal sealed class RecentDecisions(NpgsqlDataSource database, VectorStore vectors)
 {
-    /// <summary>Ids of the newest payments that were decided since an instant, imported ones left out.</summary>
+    /// <summary>
+    /// Returns the ids of the latest payments assessed since the given time, excluding imported ones.
+    /// </summary>
     /// <remarks>
-    /// What was tried more than a day before does not count: an import is not looked through each time.
+    /// Payments attempted more than a day earlier are excluded, so that an import is not scanned on every call.
     /// </remarks>
     public async Task<IReadOnlyList<string>> ListNewestAsync(
         DateTimeOffset since, int limit, CancellationToken cancellation)
@@ -26,7 +28,7 @@ internal sealed class RecentDecisions(NpgsqlDataSource database, VectorStore vec
             Sql, new { since = since.UtcDateTime, began = since.AddDays(-1).UtcDateTime, limit }, cancellation);
     }
 
-    /// <summary>Vectors of payments, by id; one that was erased is missing.</summary>
+    /// <summary>Returns the vectors of payments by id, omitting erased payments.</summary>
     public async Task<IReadOnlyDictionary<string, NamedVector>> ReadVectorsAsync(
         string[] payments, CancellationToken cancellation)
     {
@@ -43,7 +45,7 @@ internal sealed class RecentDecisions(NpgsqlDataSource database, VectorStore vec
         return found;
     }
 
-    /// <summary>Counts the labels of those payments that a version held or blocked.</summary>
+    /// <summary>Counts the labels of the given payments that a version sent to review or blocked.</summary>
     public async Task<ReviewOutcomes> CountOutcomesAsync(int version, string[] payments, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -63,7 +65,7 @@ internal sealed class RecentDecisions(NpgsqlDataSource database, VectorStore vec
         return new ReviewOutcomes(stopped, reviewed, frauds, expected);
     }
 
-    /// <summary>The newest decisions that a version had a part in, newest first, imported ones left out.</summary>
+    /// <summary>Returns the latest payments that a version scored, newest first, excluding imported ones.</summary>
     public async Task<IReadOnlyList<ScoredPayment>> ReadScoredAsync(
         int version, DateTimeOffset from, int limit, CancellationToken cancellation)
     {
@@ -80,19 +82,19 @@ internal sealed class RecentDecisions(NpgsqlDataSource database, VectorStore vec
     }
 }
 
-/// <summary>A payment that a version of the model was asked about.</summary>
+/// <summary>A payment that a model version scored.</summary>
 internal sealed record ScoredPayment
 {
     public required DateTimeOffset AttemptedAt { get; init; }
 
     public required double Score { get; init; }
 
-    /// <summary>Minor units of the base currency.</summary>
+    /// <summary>The amount in minor units of the base currency.</summary>
     public required long Amount { get; init; }
 
-    /// <summary>What was decided.</summary>
+    /// <summary>The final decision.</summary>
     public required string Decision { get; init; }
 
-    /// <summary>What the model would have decided alone.</summary>
+    /// <summary>The decision that the model alone would have made.</summary>
     public required string ModelDecision { get; init; }
 }

@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Lets go of ties that nobody used for long, and takes their rings apart.</summary>
+/// <summary>Removes edges that have been unused for a long time, and splits their rings.</summary>
 internal sealed class RingExpiry(NpgsqlDataSource database, IOptions<FraudOptions> options, TimeProvider clock)
 {
     private const string IsOld =
@@ -14,14 +14,14 @@ internal sealed class RingExpiry(NpgsqlDataSource database, IOptions<FraudOption
 
     private readonly RingOptions _options = options.Value.Rings;
 
-    /// <summary>Removes ties that were last written longer ago than the window of their kind.</summary>
+    /// <summary>Removes edges that were last written longer ago than the window for their kind.</summary>
     /// <remarks>
-    /// Reads all ties once: an index on when they were written would cost each payment more than this costs an hour.
+    /// Scans all edges. An index on the write time would cost more across all payments than this hourly scan does.
     /// </remarks>
-    /// <param name="most">Customers in all.</param>
-    /// <param name="atOnce">Customers of one transaction, which keeps others from changing rings.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <returns>Customers that lost ties.</returns>
+    /// <param name="most">The maximum number of customers in total.</param>
+    /// <param name="atOnce">The number of customers per transaction. Each transaction holds the rings lock.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <returns>The number of customers who lost edges.</returns>
     public async Task<int> RunAsync(int most, int atOnce, CancellationToken cancellation)
     {
         const string Find = $"select distinct customer_id from ring_ties where {IsOld} limit @most";
@@ -43,7 +43,8 @@ internal sealed class RingExpiry(NpgsqlDataSource database, IOptions<FraudOption
         return customers.Length;
     }
 
-    // Customers before ties, and all that the split will touch at once: payments wait for their customers only.
+    // Locks customers before edges, and everyone affected by the split in one statement, so that payments wait only for
+    // their own customers.
     private static async Task RemoveAsync(
         NpgsqlConnection connection,
         string[] customers,

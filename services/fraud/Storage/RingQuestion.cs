@@ -5,15 +5,15 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Payments of which it is asked what is stored around them, as much as limits let through.</summary>
+/// <summary>A query for the stored edges and members near a batch of payments, bounded by the ring limits.</summary>
 internal sealed class RingQuestion
 {
-    // A customer with more devices and cards than this is seen with its last ones.
+    // For a customer with more devices and cards than this, only the latest are read.
     private const int MostLinks = 50;
 
-    // Ties first, so that whoever many share brings in nobody; then customers with their rings; then what these have.
-    // Their devices and cards are asked for as "no address": with the kinds named, the server may go through the ties
-    // of all customers by the primary key.
+    // Reads edges first, so that a widely shared link adds no customers, then customers with their rings, then their
+    // links. Devices and cards are selected as "not an address": if the kinds are named, PostgreSQL may scan all
+    // customers' edges by primary key.
     private const string Sql = """
         with link as (
             select * from unnest($1, $2, $3, $4, $5) as link (kind, entity, since, until, most)
@@ -57,10 +57,10 @@ internal sealed class RingQuestion
 
     private RingQuestion(RingPayment[] payments, RingOptions options) => (_payments, _options) = (payments, options);
 
-    /// <summary>Adds the question to a batch.</summary>
+    /// <summary>Adds the query to a batch.</summary>
     /// <param name="batch">The batch.</param>
     /// <param name="payments">Payments that share no link and no customer.</param>
-    /// <param name="options">Limits.</param>
+    /// <param name="options">The ring limits.</param>
     public static RingQuestion Ask(NpgsqlBatch batch, RingPayment[] payments, RingOptions options)
     {
         var links = payments.SelectMany(paid => paid.Links, (paid, link) => (paid.At, Link: link)).ToArray();
@@ -85,8 +85,8 @@ internal sealed class RingQuestion
             (link.At + (way * options.WindowOf(link.Link.Kind))).UtcDateTime;
     }
 
-    /// <summary>Reads the result of the question, and no other.</summary>
-    /// <returns>What each payment, by its id, would do.</returns>
+    /// <summary>Reads the query's result set without advancing to the next one.</summary>
+    /// <returns>The plan for each payment, by payment id.</returns>
     public async Task<IReadOnlyDictionary<string, RingPlan>> ReadAsync(
         NpgsqlDataReader reader, CancellationToken cancellation)
     {

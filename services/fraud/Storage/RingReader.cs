@@ -6,18 +6,18 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Lists rings, and shows what is in one.</summary>
+/// <summary>Reads rings and their details.</summary>
 internal sealed class RingReader(NpgsqlDataSource database)
 {
     private const int MostLinks = 500;
     private const int MostAlerts = 100;
     private const string Columns = "ring_id, position, customers, formed_at, grown_at";
 
-    /// <summary>Rings in the order of their last growth, after a position.</summary>
-    /// <param name="least">Smallest size.</param>
-    /// <param name="after">Position of the last one seen; 0 begins.</param>
-    /// <param name="limit">How many at most.</param>
-    /// <param name="cancellation">Ends the query.</param>
+    /// <summary>Returns the rings after a position, in the order of their latest growth.</summary>
+    /// <param name="least">The minimum number of customers.</param>
+    /// <param name="after">The position of the last ring of the previous page, or 0 for the first page.</param>
+    /// <param name="limit">The maximum number of rings.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<Ring>> ListAsync(
         int least, long after, int limit, CancellationToken cancellation)
     {
@@ -31,7 +31,9 @@ internal sealed class RingReader(NpgsqlDataSource database)
         return await database.ReadFilteredAsync<Ring>(Sql, new { least, after, limit }, cancellation);
     }
 
-    /// <summary>One ring, or the one that it went into; null if it is not there, or fell apart.</summary>
+    /// <summary>
+    /// Returns a ring, or the ring that it was merged into. Null if it does not exist or has dissolved.
+    /// </summary>
     public async Task<RingDetail?> FindAsync(Guid ringId, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -69,7 +71,7 @@ internal sealed class RingReader(NpgsqlDataSource database)
             .ToLookup(row => Enum.Parse<EntityKind>(row.Kind), row => row.ToLink());
         var alerts = (await read.ReadAsync<RingAlert>()).AsList();
 
-        // Fallen apart since it was found.
+        // The ring may have dissolved since it was read.
         return customers.Count == 0 ? null : new RingDetail
         {
             Ring = ring,

@@ -6,11 +6,13 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Takes rings apart where ties are gone: the largest part keeps the id; a lone customer is in none.</summary>
-/// <remarks>Under the lock of the rings. A ring is small, so it is walked through again.</remarks>
+/// <summary>
+/// Splits rings after edges were removed. The largest component keeps the id, and an isolated customer is in no ring.
+/// </summary>
+/// <remarks>Requires the rings lock. Rings are small, so their components are simply recomputed.</remarks>
 internal static class RingSplit
 {
-    /// <summary>Looks through rings, in the open transaction.</summary>
+    /// <summary>Recomputes the given rings in the current transaction.</summary>
     public static async Task RunAsync(NpgsqlConnection connection, Guid[] rings, CancellationToken cancellation)
     {
         const string Customers = """

@@ -8,35 +8,35 @@ using Npgsql;
 namespace Ecom.Fraud.Storage;
 
 /// <summary>
-/// Reads what is around payments, and ties their customers to others in the transaction of the decision.
+/// Reads the ring neighbourhood of payments, and links their customers in the transaction of the decision.
 /// </summary>
 /// <remarks>
 /// <para>
-/// The locks of a payment keep its own links and customer as they are from read to write. Rings may change meanwhile by
-/// other payments; so whoever changes one waits for all others that do, and looks again.
+/// A payment's locks keep its own links and customer unchanged between the read and the write. Other payments may
+/// change rings in the meantime, so a payment that changes a ring takes the rings lock and reads again.
 /// </para>
 /// <para>
-/// Order: the lock of the rings, customers by id, ties; alerts and cases come after. Whoever writes rows of customers
-/// without the lock writes those of its own payments only, in the order of ids, and no row of customers after a tie: so
-/// nobody waits in a circle.
+/// The lock order is: the rings lock, customers by id, edges, and then alerts and cases. A writer without the rings
+/// lock writes only the customer rows of its own payments, in id order, and never after an edge. This prevents
+/// deadlocks.
 /// </para>
 /// </remarks>
 internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clock)
 {
     private readonly RingOptions _options = options.Value.Rings;
 
-    /// <summary>The features of a plan, or of none.</summary>
+    /// <summary>Returns the ring features of a plan. All are missing if there is no plan.</summary>
     public double[] FeaturesOf(RingPlan? plan) => RingFeatures.Of(plan, _options.Window);
 
-    /// <summary>Adds to a batch: what would payments, that share no lock, do to the rings?</summary>
-    /// <returns>Reads the answer, when the reader stands before it.</returns>
+    /// <summary>Adds a query to a batch that plans the ring changes of payments that share no lock.</summary>
+    /// <returns>The query, which reads its result once the reader is positioned at it.</returns>
     public RingQuestion Ask(NpgsqlBatch batch, IEnumerable<PaymentAttempted> payments) => RingQuestion.Ask(
         batch,
         [.. payments.Select(payment => RingPayment.Of(payment, _options)).OfType<RingPayment>()],
         _options);
 
     /// <summary>
-    /// Keeps rings as they are until the open transaction ends, and plans again: others may have changed them.
+    /// Locks the rings until the current transaction ends and plans again, because they may have changed.
     /// </summary>
     public async Task<RingPlan> HoldAsync(NpgsqlConnection connection, RingPlan plan, CancellationToken cancellation)
     {
@@ -48,7 +48,10 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
         return (await question.ReadAsync(reader, cancellation))[plan.Payment.PaymentId];
     }
 
-    /// <summary>Adds to a batch: customers paid, with what. A plan that changes rings needs their lock.</summary>
+    /// <summary>
+    /// Adds commands to a batch that record the customers and their links. A plan that changes rings requires the rings
+    /// lock.
+    /// </summary>
     public void Note(NpgsqlBatch batch, IEnumerable<RingPlan> plans)
     {
         RingPlan[] noted = [.. plans];
@@ -82,7 +85,7 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
             new NpgsqlParameter<DateTime[]> { TypedValue = [.. plans.Select(plan => plan.Payment.At.UtcDateTime)] });
     }
 
-    // An old tie that ties no more begins again; one that still does goes on to hold.
+    // An expired edge starts afresh. A binding edge that has not expired stays binding.
     private void NoteTies(NpgsqlBatch batch, RingPlan[] plans)
     {
         const string Sql = """
@@ -111,7 +114,7 @@ internal sealed class RingStore(IOptions<FraudOptions> options, TimeProvider clo
             new NpgsqlParameter<TimeSpan> { TypedValue = _options.WindowOf(EntityKind.Ip) });
     }
 
-    /// <summary>Adds to a batch what a plan changes of rings. It needs their lock.</summary>
+    /// <summary>Adds a plan's ring changes to a batch. Requires the rings lock.</summary>
     private static void AddUnion(NpgsqlBatch batch, RingPlan plan)
     {
         const string Form = """

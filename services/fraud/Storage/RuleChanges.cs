@@ -3,17 +3,17 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Changes of rules and lists: one after the other, each with its author.</summary>
+/// <summary>Serializes changes to rules and lists, and records each with its author.</summary>
 internal sealed class RuleChanges(NpgsqlDataSource database, TimeProvider clock)
 {
-    /// <summary>Number of the newest change; 0 if there is none.</summary>
+    /// <summary>Returns the position of the latest change, or 0 if there is none.</summary>
     public async Task<long> ReadNewestAsync(CancellationToken cancellation)
     {
         return await database.ExecuteScalarAsync<long>(
             "select coalesce(max(position), 0) from rule_changes", null, cancellation);
     }
 
-    /// <summary>Changes of a rule or list, newest first.</summary>
+    /// <summary>Returns the changes to a rule or list, newest first.</summary>
     public async Task<IReadOnlyList<RuleChange>> ListAsync(
         string subject, string name, int limit, CancellationToken cancellation)
     {
@@ -28,9 +28,9 @@ internal sealed class RuleChanges(NpgsqlDataSource database, TimeProvider clock)
         return [.. await database.QueryAsync<RuleChange>(Sql, new { subject, name, limit }, cancellation)];
     }
 
-    /// <summary>Runs a change in a transaction, while no other change runs.</summary>
+    /// <summary>Runs a change in a transaction while no other change is running.</summary>
     /// <remarks>
-    /// Positions are given in the order of commits by that, so that a replica that knows the newest knows all.
+    /// Positions are therefore assigned in commit order, so a replica that has seen the latest has seen them all.
     /// </remarks>
     public async Task<T> RunAsync<T>(
         Func<NpgsqlConnection, DateTime, Task<T>> change, CancellationToken cancellation)
@@ -43,7 +43,7 @@ internal sealed class RuleChanges(NpgsqlDataSource database, TimeProvider clock)
         return result;
     }
 
-    /// <summary>Notes a change, within its transaction.</summary>
+    /// <summary>Records a change in the transaction that makes it.</summary>
     public static Task NoteAsync(
         NpgsqlConnection connection,
         (string Subject, string Name, int? Version) what,
@@ -60,25 +60,27 @@ internal sealed class RuleChanges(NpgsqlDataSource database, TimeProvider clock)
     }
 }
 
-/// <summary>What became of a wish to change a rule or list.</summary>
-/// <param name="Changed">As it is now; null if there is none of the name, or the change was refused.</param>
-/// <param name="Refusal">Why not; null if there is none of the name, or it was changed.</param>
+/// <summary>The result of a request to change a rule or list.</summary>
+/// <param name="Changed">The updated value, or null if it was not found or the change was rejected.</param>
+/// <param name="Refusal">The reason for the rejection, or null if the value was changed or not found.</param>
 internal readonly record struct ChangeResult<T>(T? Changed, string? Refusal = null)
     where T : class;
 
-/// <summary>A change of a rule or list.</summary>
+/// <summary>An entry in the audit log of a rule or list.</summary>
 internal sealed record RuleChange
 {
     /// <summary>The position in the change log.</summary>
     public required long Position { get; init; }
 
-    /// <summary>The version that it is about; null for lists.</summary>
+    /// <summary>The affected rule version. Null for lists.</summary>
     public required int? Version { get; init; }
 
-    /// <summary>What happened: drafted, shadowed, activated, retired, rolled back; added, removed.</summary>
+    /// <summary>
+    /// The change: drafted, shadowed, activated, retired or rolled back for rules; added or removed for lists.
+    /// </summary>
     public required string Change { get; init; }
 
-    /// <summary>Client of the key that did it.</summary>
+    /// <summary>The API client that made the change.</summary>
     public required string ChangedBy { get; init; }
 
     public required DateTimeOffset ChangedAt { get; init; }

@@ -5,13 +5,13 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Every set of rules that was in force: what old decisions are judged again by.</summary>
+/// <summary>Stores every rule set that has been active, so that old decisions can be evaluated again.</summary>
 internal sealed class RuleSetStore(NpgsqlDataSource database, TimeProvider clock)
 {
-    // They never change, and there are as many as changes of rules.
+    // Rule sets never change and there is only one per rule change, so they are cached indefinitely.
     private readonly ConcurrentDictionary<string, RuleSet?> _known = new(StringComparer.Ordinal);
 
-    /// <summary>Keeps a set, before it decides for the first time.</summary>
+    /// <summary>Stores a rule set before it makes its first decision.</summary>
     public async Task KeepAsync(RuleSet rules, CancellationToken cancellation)
     {
         const string Sql = """
@@ -26,7 +26,8 @@ internal sealed class RuleSetStore(NpgsqlDataSource database, TimeProvider clock
     }
 
     /// <summary>
-    /// A set by its version; null if it was in force before sets were kept, or names features that are gone.
+    /// Returns a rule set by version. Null if it predates the storing of rule sets or uses features that no longer
+    /// exist.
     /// </summary>
     public async Task<RuleSet?> FindAsync(string version, CancellationToken cancellation)
     {
@@ -38,7 +39,7 @@ internal sealed class RuleSetStore(NpgsqlDataSource database, TimeProvider clock
         var content = await database.ExecuteScalarAsync<string?>(
             "select content from rule_sets where version = @version", new { version }, cancellation);
 
-        // A set with features of an older release judges by what it names, but is not the same set any more.
+        // A rule set from an older release may still load, but if its version differs it is no longer the same set.
         var found = content is null ? null : RuleSet.OfJson(content);
         return _known[version] = found?.Version == version ? found : null;
     }

@@ -4,10 +4,10 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Rules and their life: draft, shadow, active, retired.</summary>
+/// <summary>Stores rule versions and their states: draft, shadow, active and retired.</summary>
 internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
 {
-    /// <summary>How many rules may be active, with those in the shadow.</summary>
+    /// <summary>The maximum number of active and shadow rules together.</summary>
     public const int MostLive = 200;
 
     private const string Columns = """
@@ -15,7 +15,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         shadow_at, activated_at, retired_at, retired_by
         """;
 
-    /// <summary>Versions in given states, by code and version.</summary>
+    /// <summary>Returns the versions in the given states, ordered by code and version.</summary>
     public async Task<IReadOnlyList<StoredRule>> ListAsync(
         IReadOnlyList<string> states, CancellationToken cancellation)
     {
@@ -24,14 +24,14 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         return [.. await database.QueryAsync<StoredRule>(Sql, new { states = states.ToArray() }, cancellation)];
     }
 
-    /// <summary>Versions of a rule, newest first; empty if there is no such rule.</summary>
+    /// <summary>Returns the versions of a rule, newest first. Empty if the rule does not exist.</summary>
     public async Task<IReadOnlyList<StoredRule>> ListVersionsAsync(string code, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         return await ReadVersionsAsync(connection, code, cancellation);
     }
 
-    /// <summary>One version; null if there is none.</summary>
+    /// <summary>Returns a version, or null if it does not exist.</summary>
     public async Task<StoredRule?> FindAsync(string code, int version, CancellationToken cancellation) =>
         (await ListVersionsAsync(code, cancellation)).FirstOrDefault(rule => rule.Version == version);
 
@@ -51,14 +51,14 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
             },
             cancellation);
 
-    /// <summary>Changes the versions of a rule as its life allows.</summary>
-    /// <param name="code">The rule.</param>
-    /// <param name="version">The version that is meant; null for the active one.</param>
-    /// <param name="by">Who changes it.</param>
+    /// <summary>Applies a state transition to the versions of a rule.</summary>
+    /// <param name="code">The rule code.</param>
+    /// <param name="version">The target version, or null for the active one.</param>
+    /// <param name="by">The client that makes the change.</param>
     /// <param name="move">
-    /// Gives the versions that change, the one that is answered with last; or why nothing changes.
+    /// Returns the changed versions, with the one to respond with last, or the reason for a rejection.
     /// </param>
-    /// <param name="cancellation">Ends the change.</param>
+    /// <param name="cancellation">Cancels the change.</param>
     public Task<ChangeResult<StoredRule>> MoveAsync(
         string code,
         int? version,
@@ -73,7 +73,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
             if (meant is null)
             {
                 return versions.Count > 0 && version is null
-                    ? new ChangeResult<StoredRule>(null, "No version of it is active.")
+                    ? new ChangeResult<StoredRule>(null, "The rule has no active version.")
                     : default;
             }
 
@@ -100,10 +100,10 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         },
         cancellation);
 
-    /// <summary>Takes the rules of the configuration over.</summary>
+    /// <summary>Applies the rules from the configuration.</summary>
     /// <remarks>
-    /// A rule whose content is not that of its newest version by the configuration becomes a new version. It replaces
-    /// the active one unless a person activated that one; a draft remains then.
+    /// A rule that differs from its latest configured version gets a new version. This replaces the active version,
+    /// unless a person activated that one, in which case it remains a draft.
     /// </remarks>
     public Task TakeOverAsync(
         IReadOnlyDictionary<string, RuleOptions> configured, CancellationToken cancellation) => changes.RunAsync(
@@ -123,7 +123,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         },
         cancellation);
 
-    // A rule can outlive a feature that it names: in force it would be left out, and protect nobody.
+    // A rule may use a feature that no longer exists. If it were activated, it would be skipped and protect nothing.
     private static string? ProblemOf(StoredRule rule)
     {
         var problems = rule.State is "active" or "shadow" ? rule.ToNamed().Rule.Problems(out _) : [];
@@ -143,7 +143,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         return added > 0 && live + added - (wanted.Changed.Count - added) > MostLive;
     }
 
-    /// <summary>Versions of a rule, newest first.</summary>
+    /// <summary>Returns the versions of a rule, newest first.</summary>
     private static async Task<IReadOnlyList<StoredRule>> ReadVersionsAsync(
         NpgsqlConnection connection, string code, CancellationToken cancellation)
     {
@@ -152,7 +152,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, RuleChanges changes)
         return [.. await connection.QueryAsync<StoredRule>(Sql, new { code }, cancellation)];
     }
 
-    /// <summary>Writes a version, and notes who changed it, in the open transaction.</summary>
+    /// <summary>Writes a version and its audit entry in the current transaction.</summary>
     private static async Task WriteAsync(
         NpgsqlConnection connection,
         StoredRule rule,

@@ -4,12 +4,12 @@ using Ecom.Fraud.Scoring;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>How true the scores of each version were, by the labels of their payments.</summary>
+/// <summary>Measures the quality of each model version's scores against the payments' labels.</summary>
 internal static class ScoreQuality
 {
     private const int Bins = 10;
 
-    /// <summary>Measures the versions that judged both frauds and genuine payments in a window.</summary>
+    /// <summary>Measures the versions that scored both fraudulent and genuine payments in a window.</summary>
     public static ModelOutcomesMeasured[] Of(IEnumerable<JudgedRow> judged, DateTimeOffset from, DateTimeOffset to) =>
         judged.SelectMany(OpinionsOf)
             .GroupBy(scored => scored.Version)
@@ -57,7 +57,7 @@ internal static class ScoreQuality
     private readonly record struct ScoredLabel(int Version, double Score, bool Fraud);
 }
 
-/// <summary>What champion and challenger said of a payment, and its label.</summary>
+/// <summary>The champion's and challenger's scores for a payment, with its label.</summary>
 internal sealed record JudgedRow
 {
     public required int? ModelVersion { get; init; }

@@ -4,13 +4,15 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Counts what rules in the shadow would have held for.</summary>
+/// <summary>Counts the payments that shadow rules matched.</summary>
 internal sealed class ShadowStore(NpgsqlDataSource database, TimeProvider clock)
 {
     private const int Days = 30;
 
-    /// <summary>Counts its last 30 days there at most: more would read for seconds.</summary>
-    /// <returns>Null if the version never ran in the shadow.</returns>
+    /// <summary>
+    /// Counts at most the version's last 30 days in shadow mode. A longer period would take seconds to read.
+    /// </summary>
+    /// <returns>Null if the version never ran in shadow mode.</returns>
     public async Task<ShadowCounts?> CountAsync(StoredRule rule, CancellationToken cancellation)
     {
         const string Judged = """
@@ -66,21 +68,21 @@ internal sealed class ShadowStore(NpgsqlDataSource database, TimeProvider clock)
     }
 }
 
-/// <summary>What a rule did in the shadow, in its last 30 days there at most.</summary>
+/// <summary>The results of a rule over at most its last 30 days in shadow mode.</summary>
 internal sealed record ShadowCounts
 {
-    /// <summary>Payments decided since it was put there.</summary>
+    /// <summary>The number of payments assessed while the rule was in shadow mode.</summary>
     public required long Judged { get; init; }
 
-    /// <summary>Payments that it held for.</summary>
+    /// <summary>The number of payments that the rule matched.</summary>
     public required long Held { get; init; }
 
-    /// <summary>Of those, what is known to be fraud by now.</summary>
+    /// <summary>The number of matched payments that are now labelled as fraud.</summary>
     public required long HeldFraud { get; init; }
 
-    /// <summary>Of those, what is known to be none by now.</summary>
+    /// <summary>The number of matched payments that are now labelled as genuine.</summary>
     public required long HeldGenuine { get; init; }
 
-    /// <summary>Of those, what was allowed.</summary>
+    /// <summary>The number of matched payments that were allowed.</summary>
     public required long HeldAllowed { get; init; }
 }

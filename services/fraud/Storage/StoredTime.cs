@@ -1,11 +1,10 @@
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Instants as the database keeps them: in microseconds.</summary>
+/// <summary>Truncates timestamps to the microsecond precision of the database.</summary>
 internal static class StoredTime
 {
     /// <summary>
-    /// The instant without what the database would drop: what is computed now and what is computed from the stored row
-    /// must be the same.
+    /// Truncates a timestamp, so that values computed now equal those computed later from the stored row.
     /// </summary>
     public static DateTimeOffset Of(DateTimeOffset at) => at.AddTicks(-(at.Ticks % TimeSpan.TicksPerMicrosecond));
 }

@@ -8,16 +8,19 @@ using Npgsql;
 
 namespace Ecom.Fraud.Storage;
 
-/// <summary>Vectors as they stand in <c>decisions</c>: packed, with their names once in <c>vector_names</c>.</summary>
-/// <remarks>Decisions of releases before the packed form have their vector as JSON.</remarks>
+/// <summary>
+/// Converts vectors to and from their packed form in <c>decisions</c>. Their names are stored once in
+/// <c>vector_names</c>.
+/// </summary>
+/// <remarks>Decisions from releases before the packed form store their vector as JSON.</remarks>
 internal sealed class VectorStore(NpgsqlDataSource database)
 {
-    // They never change, and there are as many as releases with other features.
+    // Name lists never change and there is only one per feature change, so they are cached indefinitely.
     private readonly ConcurrentDictionary<VectorNames, int> _numbers = new();
     private readonly ConcurrentDictionary<int, VectorNames> _names = new();
     private VectorNames? _ofJson;
 
-    /// <summary>The stored form of a vector; its names are kept before.</summary>
+    /// <summary>Returns the packed form of a vector, after storing its names.</summary>
     public async ValueTask<byte[]> PackAsync(NamedVector vector, CancellationToken cancellation)
     {
         if (!_numbers.TryGetValue(vector.Names, out var number))
@@ -28,10 +31,10 @@ internal sealed class VectorStore(NpgsqlDataSource database)
         return PackedVector.Pack(number, vector.Values);
     }
 
-    /// <summary>A stored vector: one of its two forms.</summary>
-    /// <param name="packed">Column <c>packed_vector</c>.</param>
-    /// <param name="json">Column <c>vector</c>, if the other is null.</param>
-    /// <param name="cancellation">Ends a look for names.</param>
+    /// <summary>Reads a stored vector from either of its two forms.</summary>
+    /// <param name="packed">The <c>packed_vector</c> column.</param>
+    /// <param name="json">The <c>vector</c> column, used if the packed form is null.</param>
+    /// <param name="cancellation">Cancels the lookup of names.</param>
     public async ValueTask<NamedVector> ReadAsync(byte[]? packed, string? json, CancellationToken cancellation)
     {
         if (packed is null)
@@ -48,7 +51,7 @@ internal sealed class VectorStore(NpgsqlDataSource database)
         return new NamedVector(names, PackedVector.Unpack(packed, names.All.Count));
     }
 
-    // Rows of one release have the same names: they share them.
+    // Rows from one release have the same names, so they share one instance.
     private NamedVector OfJson(string json)
     {
         var numbers = JsonSerializer.Deserialize<Dictionary<string, double?>>(json)!;
@@ -75,7 +78,7 @@ internal sealed class VectorStore(NpgsqlDataSource database)
         var names = await database.QuerySingleAsync<string[]>(
             "select names from vector_names where number = @number", new { number }, cancellation);
 
-        // Vectors of today's shape are copied as a block by those who read many; others name by name.
+        // Vectors with the current layout can be copied as a block by bulk readers. Others are copied name by name.
         var shape = PaymentVector.Shape;
         return new VectorNames(names, names.Take(shape.All.Count).SequenceEqual(shape.All) ? shape : null);
     }

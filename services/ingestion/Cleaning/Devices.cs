@@ -2,10 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.Ingestion.Cleaning;
 
-/// <summary>What somebody holds in their hands, by the user agent.</summary>
+/// <summary>Determines the kind of device from the user agent.</summary>
 internal static partial class Devices
 {
-    /// <summary>"mobile", "tablet" or "desktop"; null without a user agent.</summary>
+    /// <summary>Returns "mobile", "tablet" or "desktop", or null without a user agent.</summary>
     public static string? KindOf(string? userAgent) => userAgent switch
     {
         null => null,
@@ -14,11 +14,13 @@ internal static partial class Devices
         _ => "desktop",
     };
 
-    /// <summary>The kind that a sender names, in any case; null if it is not one of the three.</summary>
+    /// <summary>
+    /// Parses a device kind provided by the sender, ignoring case. Returns null if it is not one of the three kinds.
+    /// </summary>
     public static string? Named(string? category) =>
         category?.ToLowerInvariant() is ("mobile" or "tablet" or "desktop") and var kind ? kind : null;
 
-    // A browser on Android that does not say "Mobile" is on a tablet. Apps never say it.
+    // An Android browser without "Mobile" in its user agent is on a tablet. Apps never include that word.
     [GeneratedRegex(
         "ipad|tablet|kindle|silk/|^mozilla.*android(?!.*mobile)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

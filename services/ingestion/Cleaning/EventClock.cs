@@ -2,21 +2,19 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Cleaning;
 
-/// <summary>
-/// When an event happened, in the shop's time rather than in the time of a browser with a wrong clock.
-/// </summary>
+/// <summary>Determines when an event happened, correcting for a sender whose clock is wrong.</summary>
 internal static class EventClock
 {
     private static readonly DateTimeOffset _earliest = new(1990, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly TimeSpan _futureAllowed = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// Event time in UTC, to the microsecond (what PostgreSQL keeps), or the reason why there is none.
+    /// Returns the event time in UTC at PostgreSQL's microsecond precision, or the reason for rejecting it.
     /// </summary>
-    /// <param name="stated">The sender's time of the event; null means that it happened on receipt.</param>
-    /// <param name="sentAt">The sender's time of sending, by the same clock; null if not stated.</param>
-    /// <param name="receivedAt">Our time of receipt.</param>
-    /// <param name="backfill">History: its times are facts of another clock and are never corrected.</param>
+    /// <param name="stated">The event time by the sender's clock. Null means the time of receipt.</param>
+    /// <param name="sentAt">The time of sending by the same clock, or null if not provided.</param>
+    /// <param name="receivedAt">The time of receipt by the server's clock.</param>
+    /// <param name="backfill">Whether the event is imported history, whose times are never corrected.</param>
     public static (DateTimeOffset At, string? Reason) Resolve(
         DateTimeOffset? stated, DateTimeOffset? sentAt, DateTimeOffset receivedAt, bool backfill)
     {
@@ -25,8 +23,9 @@ internal static class EventClock
             return (ToMicrosecond(receivedAt), null);
         }
 
-        // Nothing is received before it is sent, so that clock is ahead: what lay between event and sending is right
-        // all the same. A time of sending in the past is no sign of a wrong clock: the request was late, or came again.
+        // A time of sending after the receipt means that the sender's clock is ahead, but the interval between event
+        // and sending is still right. A time of sending in the past proves nothing, because the request may have been
+        // delayed or retried.
         var ticks = sentAt > receivedAt && !backfill
             ? receivedAt.UtcTicks - (sentAt.Value.UtcTicks - stated.Value.UtcTicks)
             : stated.Value.UtcTicks;
@@ -41,7 +40,7 @@ internal static class EventClock
             : (ToMicrosecond(new DateTimeOffset(ticks, TimeSpan.Zero)), null);
     }
 
-    /// <summary>The same instant in UTC without what PostgreSQL would lose.</summary>
+    /// <summary>Converts a time to UTC and truncates it to PostgreSQL's microsecond precision.</summary>
     public static DateTimeOffset ToMicrosecond(DateTimeOffset time) =>
         new(time.UtcTicks - (time.UtcTicks % TimeSpan.TicksPerMicrosecond), TimeSpan.Zero);
 }

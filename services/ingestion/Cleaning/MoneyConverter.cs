@@ -5,11 +5,12 @@ using Ecom.ServiceDefaults.Tables;
 namespace Ecom.Ingestion.Cleaning;
 
 /// <summary>
-/// Amounts in major units → <see cref="Money"/> in minor units of the stated and of the base currency.
+/// Converts amounts in major units to <see cref="Money"/> in minor units of their own currency and of the base
+/// currency.
 /// </summary>
 internal sealed class MoneyConverter
 {
-    // Beyond this an amount is a mistake, and sums of amounts could leave 64 bits.
+    // A larger amount is an error, and sums of such amounts could overflow 64 bits.
     private const decimal LargestMinorAmount = 1e13m;
 
     private static readonly decimal[] _powers = [1m, 10m, 100m, 1_000m, 10_000m];
@@ -25,11 +26,12 @@ internal sealed class MoneyConverter
     /// <summary>Whether any other currency can be converted.</summary>
     public bool HasRates => _now.Rates.Count > 0;
 
-    /// <summary>Goes over to other rates.</summary>
+    /// <summary>Replaces the base currency and the rates.</summary>
     public void Change(string baseCurrency, IEnumerable<CurrencyRate> rates) => _now = new Table(baseCurrency, rates);
 
     /// <summary>
-    /// Units of the base currency for one unit of <paramref name="currency"/> on a day; null if not configured.
+    /// Returns the units of the base currency per unit of <paramref name="currency"/> on a day, or null if no rate is
+    /// configured.
     /// </summary>
     public decimal? Rate(string currency, DateTimeOffset at)
     {
@@ -56,7 +58,9 @@ internal sealed class MoneyConverter
         return null;
     }
 
-    /// <summary>An amount in minor units, rounded half to even; null when it is absurdly large.</summary>
+    /// <summary>
+    /// Converts an amount to minor units, rounding half to even. Returns null if it is implausibly large.
+    /// </summary>
     public static long? ToMinor(decimal major, string currency)
     {
         if (Math.Abs(major) > LargestMinorAmount)
@@ -69,7 +73,8 @@ internal sealed class MoneyConverter
     }
 
     /// <summary>
-    /// The amount with its value in the base currency. The caller has checked the currency and the rate.
+    /// Combines an amount with its value in the base currency. The caller must have validated the currency and the
+    /// rate.
     /// </summary>
     public Money ToMoney(long minor, string currency, decimal rate)
     {

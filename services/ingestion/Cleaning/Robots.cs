@@ -2,12 +2,14 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.Ingestion.Cleaning;
 
-/// <summary>Robots by their user agent. Their events are kept and marked; they train and count nothing.</summary>
+/// <summary>
+/// Detects bots by their user agent. Their events are stored and flagged, but excluded from training and counts.
+/// </summary>
 internal static partial class Robots
 {
     public static bool IsRobot(string? userAgent) => userAgent is not null && Known().IsMatch(userAgent);
 
-    // Cubot makes phones.
+    // Cubot is a phone brand, not a bot.
     [GeneratedRegex(
         @"(?<!\bcu)bot\b|crawl|spider|slurp|headless|phantomjs|selenium|puppeteer|playwright|scrapy|python-requests"
         + @"|curl/|wget/|facebookexternalhit|mediapartners|lighthouse|pingdom|uptime",

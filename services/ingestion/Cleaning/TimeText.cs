@@ -4,14 +4,15 @@ using System.Text.RegularExpressions;
 namespace Ecom.Ingestion.Cleaning;
 
 /// <summary>
-/// Times in the forms of ISO 8601 (with or without separators, by month, week or day of the year), and as what the
-/// clocks of programs count since 1970.
+/// Parses ISO 8601 times (calendar, week or ordinal dates, with or without separators) and Unix timestamps.
 /// </summary>
 internal static partial class TimeText
 {
     private const int DaysInWeek = 7;
 
-    /// <summary>The instant that a clean text states, in UTC also without an offset; null if it states none.</summary>
+    /// <summary>
+    /// Parses a cleaned text as an instant, assuming UTC if it has no offset. Returns null if it is not a time.
+    /// </summary>
     public static DateTimeOffset? Parse(string? text)
     {
         if (text is not null && Count().Match(text) is { Success: true } count)
@@ -42,7 +43,7 @@ internal static partial class TimeText
             : 0;
         var sinceMidnight = new TimeSpan(hour, minute, second).Ticks + (long)(fraction * unit);
 
-        // A day ends with 24:00, and some minutes with a leap second.
+        // ISO 8601 allows 24:00 for the end of a day and second 60 for a leap second.
         if (minute > 59 || second > 60 || sinceMidnight > TimeSpan.TicksPerDay)
         {
             return null;
@@ -85,7 +86,7 @@ internal static partial class TimeText
         ? int.Parse(digits, CultureInfo.InvariantCulture)
         : 0;
 
-    // From 1973 on these have more digits than any form of ISO 8601.
+    // From 1973 on, Unix timestamps have more digits than any ISO 8601 date.
     [GeneratedRegex(
         @"^((?<seconds>[0-9]{9,10}(\.[0-9]{1,9})?)|(?<milliseconds>[0-9]{12,13}(\.[0-9]{1,6})?)|[0-9]{15,16})\z",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Ingestion.Endpoints;
 
 /// <summary>
-/// Lets requests with events in, as long as the broker's backlog and the bodies in memory stay within their limits.
+/// Admits event requests while the outbox backlog and the request bodies in memory are within their limits.
 /// </summary>
 internal sealed partial class Admission(
     OutboxWatch outbox, IOptions<IngestionOptions> options, ILogger<Admission> logger)
@@ -15,7 +15,7 @@ internal sealed partial class Admission(
     private bool _isFull;
     private long _bytes;
 
-    /// <summary>Handles a request that is let in, refuses another with 503.</summary>
+    /// <summary>Runs an admitted request, or rejects it with 503.</summary>
     public async ValueTask<object?> AdmitAsync(
         EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
@@ -34,8 +34,8 @@ internal sealed partial class Admission(
         }
     }
 
-    /// <summary>Takes the place for a request's body, to be given back by <see cref="Leave"/>.</summary>
-    /// <returns>The refusal, which holds no place; null if the request is let in.</returns>
+    /// <summary>Reserves memory for a request's body. Release it with <see cref="Leave"/>.</summary>
+    /// <returns>Null if the request is admitted. Otherwise the rejection, in which case nothing is reserved.</returns>
     public ProblemHttpResult? Enter(HttpContext http, out long bytes)
     {
         bytes = 0;
@@ -44,7 +44,7 @@ internal sealed partial class Admission(
             return IngestionProblems.Busy(http, "Too many messages wait for the broker.", FullSeconds);
         }
 
-        // A body of unknown length may become as large as the limit; one beyond it is not read at all.
+        // A body of unknown length may reach the limit. A body that exceeds it is never read.
         var most = options.Value.MaxBatchBytes;
         var length = http.Request.Headers.ContentEncoding.Count == 0 ? http.Request.ContentLength : null;
         bytes = Math.Min(length ?? most, most);
@@ -57,7 +57,7 @@ internal sealed partial class Admission(
         return IngestionProblems.Busy(http, "Too many requests are under way.", BusySeconds);
     }
 
-    /// <summary>Gives the place of a body back.</summary>
+    /// <summary>Releases the memory reserved for a body.</summary>
     public void Leave(long bytes) => Interlocked.Add(ref _bytes, -bytes);
 
     private bool IsFull()
@@ -66,7 +66,7 @@ internal sealed partial class Admission(
         var isFull = rows >= options.Value.MaxBacklog;
         if (isFull != Interlocked.Exchange(ref _isFull, isFull))
         {
-            LogChanged(isFull ? "refused" : "accepted", rows);
+            LogChanged(isFull ? "rejected" : "accepted", rows);
         }
 
         return isFull;

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>The answer to a batch: what became of each event, in the order of the request.</summary>
+/// <summary>The response to a batch, with the result of each event in request order.</summary>
 /// <param name="TraceId">The id of the trace, as 32 hexadecimal digits.</param>
 /// <param name="Accepted">The number of new events.</param>
 /// <param name="Duplicates">The number of events that had been received before.</param>
@@ -38,22 +38,25 @@ internal sealed record BatchAnswer(
     }
 }
 
-/// <summary>Lines of orders and refunds: the three sum to the lines that were sent.</summary>
+/// <summary>Counts of order and refund lines. The three counts add up to the number of lines sent.</summary>
 /// <param name="Accepted">The number of accepted lines.</param>
 /// <param name="Duplicates">The number of lines that had been received before.</param>
 /// <param name="Rejected">The number of invalid lines.</param>
 internal sealed record LineCounts(int Accepted, int Duplicates, int Rejected);
 
-/// <summary>What became of one event.</summary>
-/// <param name="MessageId">The sender's id, or ours if it gave none.</param>
+/// <summary>The result for one event.</summary>
+/// <param name="MessageId">The sender's message id, or a generated one if none was sent.</param>
 /// <param name="Status">"accepted", "duplicate" or "rejected".</param>
-/// <param name="EventId">Our id; of the first one for a duplicate; what to replay for a rejected one.</param>
-/// <param name="Reason">Why it was rejected; else null.</param>
-/// <param name="Path">JSON path inside the event; null unless rejected.</param>
-/// <param name="Detail">What helps to correct it; may be null.</param>
-/// <param name="RejectedLines">Lines that were refused by themselves.</param>
+/// <param name="EventId">
+/// The event id assigned by Ecom. For a duplicate it is the original event's id, and for a rejected event it is the id
+/// to replay.
+/// </param>
+/// <param name="Reason">The reason code if the event was rejected; otherwise null.</param>
+/// <param name="Path">The JSON path of the error within the event; null unless it was rejected.</param>
+/// <param name="Detail">Details that help to correct the event; may be null.</param>
+/// <param name="RejectedLines">The order or refund lines that were rejected individually.</param>
 /// <param name="Ignored">
-/// Known fields of an accepted event that could not be read and were left out; absent if there are none.
+/// Known fields of an accepted event that were ignored because they could not be read. Absent if there are none.
 /// </param>
 internal sealed record EventAnswer(
     string MessageId,
@@ -83,19 +86,19 @@ internal sealed record EventAnswer(
 
 /// <summary>A known field that could not be read.</summary>
 /// <param name="Path">JSON path inside the event.</param>
-/// <param name="Reason">Why it was left out; docs/reference/events.md has the rules.</param>
-/// <param name="Detail">What helps to correct it; may be null.</param>
+/// <param name="Reason">The reason code for ignoring the field.</param>
+/// <param name="Detail">Details that help to correct the event; may be null.</param>
 internal sealed record IgnoredField(string Path, string Reason, string? Detail);
 
-/// <summary>A line that was refused.</summary>
+/// <summary>A rejected order or refund line.</summary>
 /// <param name="Path">The position of the line in the event.</param>
 /// <param name="Reason">The code of the rejection reason.</param>
 internal sealed record LineAnswer(string Path, string Reason);
 
-/// <summary>The answer to one event.</summary>
+/// <summary>The response to a single event.</summary>
 internal sealed record TrackAnswer(string? TraceId, EventAnswer Result);
 
-/// <summary>Problems of the ingestion endpoints.</summary>
+/// <summary>Creates the error responses of the ingestion endpoints.</summary>
 internal static class IngestionProblems
 {
     public static ProblemHttpResult Malformed(string detail) => TypedResults.Problem(
@@ -106,7 +109,7 @@ internal static class IngestionProblems
 
     public static ProblemHttpResult UnknownCompression(HttpContext context, string encoding)
     {
-        // RFC 7694: a 415 says so what it would take.
+        // RFC 7694: a 415 response lists the accepted encodings in Accept-Encoding.
         const string Known = "gzip, br, deflate";
         context.Response.Headers.AcceptEncoding = Known;
         return TypedResults.Problem(
@@ -117,7 +120,7 @@ internal static class IngestionProblems
 
     public static ProblemHttpResult TooSlow(HttpContext context, TimeSpan limit)
     {
-        // What is left of the body would be read as the next request.
+        // Otherwise the rest of the body would be read as the next request.
         context.Response.Headers.Connection = "close";
         return TypedResults.Problem(
             title: "Too slow",
@@ -133,7 +136,9 @@ internal static class IngestionProblems
             title: "Try again later", detail: detail, statusCode: StatusCodes.Status503ServiceUnavailable);
     }
 
-    /// <summary>A batch of which nothing was taken: the first refusal, and the verdicts of all events.</summary>
+    /// <summary>
+    /// Creates the response for a batch whose events were all rejected, with the first rejection and all results.
+    /// </summary>
     public static ProblemHttpResult AllRejected(IReadOnlyList<EventAnswer> results)
     {
         var problem = Rejected(results[0]);

@@ -2,20 +2,19 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>Marks an endpoint that takes events, and knows how the sender wants to be answered.</summary>
+/// <summary>Marks an endpoint that accepts events and adapts its responses to the kind of sender.</summary>
 /// <remarks>
-/// Many libraries of Segment and RudderStack take status 200 alone for success, and some send again without end until
-/// they get it. Everybody else gets 202.
+/// Many Segment and RudderStack libraries treat only status 200 as success, and some retry forever until they get it.
+/// All other senders get 202.
 /// </remarks>
-/// <param name="IsOfLibraries">Whether nobody but such libraries calls the path.</param>
-/// <param name="KeyParameter">Where the path has the key in a parameter of its own.</param>
+/// <param name="IsOfLibraries">Whether only such libraries call the path.</param>
+/// <param name="KeyParameter">The query parameter that holds the key, if the path has its own.</param>
 internal sealed record EventDoor(bool IsOfLibraries, string? KeyParameter = null)
 {
-    // So begin the names of those that send to the same path, and give the key in the same way, as programs that are
-    // used to 202.
+    // The user agent prefixes of libraries that use the same paths and authentication as clients that expect 202.
     private static readonly string[] _libraries = ["analytics-", "RudderAnalytics"];
 
-    /// <summary>Says 200 to libraries, and makes a failure of a batch of which nothing was taken.</summary>
+    /// <summary>Responds to libraries with 200, or with an error if every event of a batch was rejected.</summary>
     public static ValueTask<object?> AnswerAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
         return IsLibrary(context.HttpContext) ? AnswerLibraryAsync() : next(context);
@@ -34,7 +33,7 @@ internal sealed record EventDoor(bool IsOfLibraries, string? KeyParameter = null
         }
     }
 
-    /// <summary>Adds the two fields by which libraries know a refusal from a server that is broken.</summary>
+    /// <summary>Adds the two fields that libraries use to distinguish a rejection from a server failure.</summary>
     public static void Explain(ProblemDetailsContext problem)
     {
         if (IsLibrary(problem.HttpContext))
@@ -47,15 +46,19 @@ internal sealed record EventDoor(bool IsOfLibraries, string? KeyParameter = null
         }
     }
 
-    /// <summary>How many events a batch may have, where other senders may send <paramref name="usual"/>.</summary>
-    /// <remarks>Libraries cut batches by bytes, up to Segment's 2,500 events, and drop one that is refused.</remarks>
+    /// <summary>
+    /// Returns the maximum number of events in a batch, given the limit <paramref name="usual"/> for other senders.
+    /// </summary>
+    /// <remarks>
+    /// Libraries split batches by size in bytes, up to Segment's 2,500 events, and drop a batch that is rejected.
+    /// </remarks>
     public static int MostEvents(HttpContext context, int usual) =>
         IsLibrary(context) && context.GetEndpoint()!.Metadata.GetMetadata<EventDoor>()!.KeyParameter is null
             ? 5 * usual
             : usual;
 
-    // RudderStack's libraries for phones give no name of their own. They send a batch that failed again, and nothing
-    // newer, so they get 200 even for refused events, which are kept as rejections.
+    // RudderStack's mobile libraries do not identify themselves. They retry a failed batch and send nothing newer, so
+    // they get 200 even for rejected events, which are stored as rejections.
     private static bool IsRudderApp(HttpRequest request) =>
         request.Headers.ContainsKey("AnonymousId") && request.Headers.Origin.Count == 0
         && request.Headers.Authorization.ToString().StartsWith("Basic ", StringComparison.OrdinalIgnoreCase);

@@ -6,13 +6,15 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>What senders call: events in Segment's format, one or many, and products.</summary>
+/// <summary>
+/// Maps the endpoints for sending products and events in Segment's format, individually or in batches.
+/// </summary>
 internal static class EventEndpoints
 {
     private static readonly EventDoor _forAll = new(IsOfLibraries: false);
     private static readonly EventDoor _forLibraries = new(IsOfLibraries: true);
 
-    // Libraries shorten each path to its first letter.
+    // Libraries also abbreviate each path to its first letter.
     private static readonly (string Type, string Example)[] _types =
     [
         ("track", """
@@ -53,7 +55,7 @@ internal static class EventEndpoints
 
         foreach (var (type, example) in _types)
         {
-            // Screens, groups and aliases are sent by libraries alone.
+            // Only libraries send screen, group and alias events.
             events.MapPost($"/v1/{type}", Sender(type))
                 .Takes<SentEvent>(type is "track" or "identify" or "page" ? _forAll : _forLibraries)
                 .WithName($"Send{char.ToUpperInvariant(type[0])}{type[1..]}")
@@ -74,7 +76,7 @@ internal static class EventEndpoints
             .WithSummary("Up to 500 products; each gets its own verdict.");
     }
 
-    // A page that sends text needs no preflight, and a beacon can send nothing else.
+    // A page that sends text/plain needs no preflight, and a beacon cannot send anything else.
     private static RouteHandlerBuilder Takes<TBody>(this RouteHandlerBuilder endpoint, EventDoor door)
         where TBody : notnull =>
         endpoint.WithMetadata(door).Accepts<TBody>("application/json", "text/plain");

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>Events in other formats than Segment's.</summary>
+/// <summary>Maps the endpoints for events in formats other than Segment's.</summary>
 internal static class FormatEndpoints
 {
     private static readonly EventDoor _forAll = new(IsOfLibraries: false);

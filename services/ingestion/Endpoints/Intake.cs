@@ -14,7 +14,9 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>From a request's bytes to its answer: limits, reading, writing.</summary>
+/// <summary>
+/// Processes an event request: checks the limits, reads the events, writes them and builds the response.
+/// </summary>
 internal sealed class Intake(
     EventReader events,
     ProductReader products,
@@ -27,7 +29,8 @@ internal sealed class Intake(
 {
     private const int BusySeconds = 1;
 
-    // Each event costs dozens of spans in all services: a trace that begins here follows the first of a batch only.
+    // Each event creates dozens of spans across the services, so a trace that starts here covers only the first events
+    // of a batch.
     private const int FollowedEvents = 10;
 
     public ReadEvent ReadEvent(ReadOnlyMemory<byte> json, Receipt receipt) => events.Read(json, receipt);
@@ -110,11 +113,14 @@ internal sealed class Intake(
         return await AnswerOneAsync(context, read(body, NewReceipt(context, sentAt: null)));
     }
 
-    /// <summary>Reads a refused event again as on its first receipt; one that is taken now is marked.</summary>
+    /// <summary>
+    /// Reads a rejected event again as of its original receipt, and marks it as replayed if it is now accepted.
+    /// </summary>
     public async Task<Results<Accepted<TrackAnswer>, ProblemHttpResult>> ReplayAsync(
         HttpContext context, StoredRejection rejection, ReadOnlyMemory<byte> json, CancellationToken cancellation)
     {
-        // Times are judged by the first receipt: replaying must not make a clock right or an event younger.
+        // Times are validated against the original receipt, so that a replay neither fixes a wrong clock nor changes
+        // the event's age.
         var receipt = NewReceipt(context, rejection.SentAt) with
         {
             Client = rejection.Client,
@@ -150,7 +156,7 @@ internal sealed class Intake(
                 (string?)null, new TrackAnswer(Activity.Current?.TraceId.ToHexString(), result));
     }
 
-    // The trace of a request is looked for by what it was about; every consumer's span shares that trace.
+    // Tags the span so that the trace, which includes every consumer's span, can be found by order or customer.
     private static void NameSubjects(IReadOnlyCollection<ReadEvent> received)
     {
         if (Activity.Current is not { IsAllDataRequested: true } span)
@@ -165,7 +171,7 @@ internal sealed class Intake(
         span.SetTag("ecom.customer.id", customers.Length > 0 ? customers : null);
     }
 
-    // Once it waits to be written a request holds its place and its memory until that is done, also if its client goes.
+    // A queued request holds its slot and memory until it is written, even if the client disconnects.
     private Task<IReadOnlyList<Verdict>?> WriteAsync(IReadOnlyList<ReadEvent> received) =>
         writer.WriteAsync(received, CancellationToken.None);
 
@@ -181,7 +187,7 @@ internal sealed class Intake(
             : null,
     };
 
-    // RudderStack's libraries write it in Base64.
+    // RudderStack's libraries encode this header in Base64.
     private static string? BrowserOf(string header)
     {
         var bytes = new byte[header.Length];

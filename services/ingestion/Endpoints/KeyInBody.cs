@@ -6,7 +6,9 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>Stands for the key of a request that has none in a header: its sender is a library.</summary>
+/// <summary>
+/// A request feature that marks a request without a key in its headers, which means that a library sent it.
+/// </summary>
 internal sealed class KeyInBody
 {
     private const string KeyHeader = "X-Api-Key";
@@ -17,8 +19,8 @@ internal sealed class KeyInBody
     }
 
     /// <summary>
-    /// Looks for the key of events in their body, and of settings in their path, and hands it on as if it stood in the
-    /// header. What has a key there passes untouched.
+    /// Copies the key from an event request's body, or from a settings request's path, into the key header. Requests
+    /// that already have that header pass unchanged.
     /// </summary>
     public static void Use(IApplicationBuilder app)
     {
@@ -96,7 +98,7 @@ internal sealed class KeyInBody
         {
             return TypedResults.Problem(
                 title: "Two keys",
-                detail: "writeKey in the address and in the body are different. Send only one.",
+                detail: "writeKey in the URL and in the body are different. Send only one.",
                 statusCode: StatusCodes.Status400BadRequest);
         }
 

@@ -11,7 +11,7 @@ using Ecom.ServiceDefaults.Keys;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>The contract messages again, for services that rebuild what they hold, and for new subscribers.</summary>
+/// <summary>Serves past bus messages to services that rebuild their state and to new subscribers.</summary>
 internal static class LogEndpoints
 {
     private const int LargestMessage = 100;
@@ -67,7 +67,7 @@ internal static class LogEndpoints
             return;
         }
 
-        // Whoever reads the log may stop at a message that it does not know: so it asks for those that came later.
+        // A reader may fail on an unknown message type, so types that were added later are opt-in.
         string[] without = customEvents ? [.. _kinds.Except(wanted)] : [.. _kinds.Except(wanted), nameof(CustomEvent)];
         var filter = new LogFilter(without, anonymousInteractions ? without : [.. without.Union(_interactions)]);
         var most = Math.Clamp(limit, LargestMessage + 1, MostEvents);
@@ -75,7 +75,7 @@ internal static class LogEndpoints
         var isFull = rows.Count == most;
         if (isFull)
         {
-            // The last message may go on behind the limit; it opens the next page instead.
+            // The last message may continue beyond the limit, so it starts the next page instead.
             var last = rows[^1].BusMessageId;
             rows.RemoveRange(rows.FindIndex(row => row.BusMessageId == last), rows.Count(r => r.BusMessageId == last));
         }

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>What operators watch: counts, newest events.</summary>
+/// <summary>Maps the monitoring endpoints for counts and recent events.</summary>
 internal static class OperationsEndpoints
 {
     private const int MostEvents = 500;
@@ -75,11 +75,11 @@ internal static class OperationsEndpoints
         })];
     }
 
-    // Enough to tell two people apart on a page, too little to look one up.
+    // Shows enough to distinguish two people on a page, but too little to identify one.
     private static string? Mask(string? id) => id is null ? null : id[..Math.Min(ShownCharacters, id.Length)] + "***";
 }
 
-/// <summary>Counts since the beginning.</summary>
+/// <summary>The total counts of everything received.</summary>
 internal sealed record Summary
 {
     /// <summary>The number of accepted events.</summary>
@@ -92,7 +92,7 @@ internal sealed record Summary
 
     public required IReadOnlyDictionary<string, long> DuplicatesByKind { get; init; }
 
-    /// <summary>Accepted events of the shop's own, by name.</summary>
+    /// <summary>The number of accepted custom events by name.</summary>
     public required IReadOnlyDictionary<string, long> CustomEvents { get; init; }
 
     /// <summary>The number of invalid events.</summary>
@@ -105,7 +105,7 @@ internal sealed record Summary
     public required OutboxSummary Outbox { get; init; }
 }
 
-/// <summary>Lines of orders and refunds; the three sum to the lines that were sent.</summary>
+/// <summary>Counts of order and refund lines. The three counts add up to the number of lines sent.</summary>
 internal sealed record LineSummary
 {
     /// <summary>The number of accepted lines.</summary>
@@ -120,7 +120,7 @@ internal sealed record LineSummary
     public required IReadOnlyDictionary<string, long> RejectedByReason { get; init; }
 }
 
-/// <summary>Messages that wait to be published.</summary>
+/// <summary>The messages waiting to be published.</summary>
 internal sealed record OutboxSummary
 {
     /// <summary>The number of waiting messages.</summary>

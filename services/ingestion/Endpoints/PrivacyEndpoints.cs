@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>What a customer may ask of the shop: give me my data, forget me.</summary>
+/// <summary>Maps the endpoints for exporting and erasing a customer's data.</summary>
 internal static class PrivacyEndpoints
 {
     public static void MapPrivacy(this IEndpointRouteBuilder app)
@@ -26,7 +26,7 @@ internal static class PrivacyEndpoints
         CleanText.Clean(customerId) is { } id && await customers.ExportAsync(id, cancellation) is { } export
             ? TypedResults.Ok(CustomerAnswer.Of(export))
             : TypedResults.Problem(
-                title: "Nothing is held about this customer", statusCode: StatusCodes.Status404NotFound);
+                title: "No data is stored about this customer", statusCode: StatusCodes.Status404NotFound);
 
     private static async Task<Results<Accepted<Erasure>, ProblemHttpResult>> EraseCustomer(
         string customerId, CustomerData customers, CancellationToken cancellation) =>
@@ -38,7 +38,7 @@ internal static class PrivacyEndpoints
                 statusCode: StatusCodes.Status400BadRequest);
 }
 
-/// <summary>An export as JSON.</summary>
+/// <summary>All data that ingestion stores about a customer.</summary>
 internal sealed record CustomerAnswer(
     string CustomerId,
     ExportedCustomer? Customer,

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>Rejected events: list, count, correct and replay.</summary>
+/// <summary>Lists, counts and replays rejected events.</summary>
 internal static class RejectionEndpoints
 {
     private const int MostRows = 500;
@@ -109,11 +109,11 @@ internal static class RejectionEndpoints
 }
 
 /// <summary>A page of rejections.</summary>
-/// <param name="Items">Newest first.</param>
+/// <param name="Items">The rejections, newest first.</param>
 /// <param name="Next">Cursor of the next page; null if this is the last.</param>
 internal sealed record RejectedPage(IReadOnlyList<RejectedItem> Items, string? Next);
 
-/// <summary>A refused event or line.</summary>
+/// <summary>A rejected event or line.</summary>
 /// <param name="Id">The id for replaying it.</param>
 /// <param name="Line">Whether only one line of an order or refund was rejected.</param>
 /// <param name="EventId">The id that Ecom gave the event.</param>

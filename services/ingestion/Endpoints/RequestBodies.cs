@@ -6,12 +6,10 @@ using Microsoft.Extensions.Primitives;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>
-/// Reads a request's body into memory: within the time, decompressed, and up to a limit for the decompressed size.
-/// </summary>
+/// <summary>Reads and decompresses a request's body into memory, with limits on time and decompressed size.</summary>
 internal sealed class RequestBodies(IOptions<IngestionOptions> options, IRequestDecompressionProvider compressions)
 {
-    /// <summary>The body in UTF-8, or why it is refused.</summary>
+    /// <summary>Returns the body as UTF-8, or the problem that rejects it.</summary>
     public async Task<(ReadOnlyMemory<byte> Body, ProblemHttpResult? Problem)> ReadAsync(
         HttpContext context, CancellationToken cancellation)
     {
@@ -71,7 +69,7 @@ internal sealed class RequestBodies(IOptions<IngestionOptions> options, IRequest
 
             if (read.IsCompleted)
             {
-                // The server drains what is left of a body, and can only if the read is ended.
+                // The server can drain the rest of a body only after the pending read is completed.
                 var body = read.Buffer.ToArray();
                 request.BodyReader.AdvanceTo(read.Buffer.End);
                 return body;
@@ -81,7 +79,7 @@ internal sealed class RequestBodies(IOptions<IngestionOptions> options, IRequest
         }
     }
 
-    // RFC 8259, 8.1: JSON is sent as UTF-8, and a mark before it may be ignored.
+    // RFC 8259, 8.1: JSON is sent as UTF-8, and a leading byte order mark may be ignored.
     private static (ReadOnlyMemory<byte> Body, ProblemHttpResult? Problem) Decode(ReadOnlyMemory<byte> body) =>
         body.Span switch
         {

@@ -3,43 +3,43 @@ using System.Text.Json;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>What a batch looks like, for the OpenAPI document. Further fields are allowed.</summary>
+/// <summary>A batch of events. Additional fields are allowed.</summary>
 /// <example>
 /// {"batch": [ {"type": "track", "event": "Product Viewed", "anonymousId": "browser-1",
 ///  "properties": {"product_id": "mug"}}, {"type": "identify", "userId": "ann", "anonymousId": "browser-1"}]}
 /// </example>
 internal sealed record SentBatch
 {
-    /// <summary>Up to 500 events; a request without them is refused.</summary>
+    /// <summary>Up to 500 events. Required.</summary>
     [Required]
     public IReadOnlyList<SentEvent>? Batch { get; init; }
 
-    /// <summary>When it is sent, by the clock that the events' times are of.</summary>
+    /// <summary>When the batch was sent, by the same clock as the events' timestamps.</summary>
     public DateTimeOffset? SentAt { get; init; }
 
-    /// <summary>What holds for all events; each event's own wins.</summary>
+    /// <summary>Context that is merged into every event. An event's own values take precedence.</summary>
     public IReadOnlyDictionary<string, JsonElement>? Context { get; init; }
 
-    /// <summary>The key, where no header has it.</summary>
+    /// <summary>The API key, if it is not sent in a header.</summary>
     public string? WriteKey { get; init; }
 }
 
-/// <summary>What an event looks like, for the OpenAPI document. Further fields are allowed.</summary>
+/// <summary>An event in Segment's format. Additional fields are allowed.</summary>
 internal sealed record SentEvent
 {
-    /// <summary>track, identify, page, screen, group or alias.</summary>
+    /// <summary>One of "track", "identify", "page", "screen", "group" or "alias".</summary>
     public string? Type { get; init; }
 
-    /// <summary>Name of a track event, as "Product Viewed".</summary>
+    /// <summary>The name of a track event, for example "Product Viewed".</summary>
     public string? Event { get; init; }
 
-    /// <summary>Unique for the sender: an event that comes again with it counts once.</summary>
+    /// <summary>An id that is unique for the sender. Events that repeat it are counted once.</summary>
     public string? MessageId { get; init; }
 
     /// <summary>The customer, if known.</summary>
     public string? UserId { get; init; }
 
-    /// <summary>The browser or device. One of the two ids must be there.</summary>
+    /// <summary>The id of the browser or device. Either this or the user id is required.</summary>
     public string? AnonymousId { get; init; }
 
     /// <summary>For alias, the anonymous id whose history becomes the customer's.</summary>
@@ -48,16 +48,16 @@ internal sealed record SentEvent
     /// <summary>For group, the id of the company or account.</summary>
     public string? GroupId { get; init; }
 
-    /// <summary>When it happened; without it, on receipt.</summary>
+    /// <summary>When the event happened. Defaults to the time of receipt.</summary>
     public DateTimeOffset? Timestamp { get; init; }
 
-    /// <summary>What happened: product_id, price, order_id, products …</summary>
+    /// <summary>The event's details, such as product_id, price, order_id or products.</summary>
     /// <remarks>Prices and totals are in major units, such as 12.99.</remarks>
     public IReadOnlyDictionary<string, JsonElement>? Properties { get; init; }
 
-    /// <summary>Who it is, for identify.</summary>
+    /// <summary>The customer's traits, for identify events.</summary>
     public IReadOnlyDictionary<string, JsonElement>? Traits { get; init; }
 
-    /// <summary>Session, device, address, campaign and page.</summary>
+    /// <summary>The session, device, IP address, campaign and page.</summary>
     public IReadOnlyDictionary<string, JsonElement>? Context { get; init; }
 }

@@ -6,8 +6,8 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Ecom.Ingestion.Endpoints;
 
 /// <summary>
-/// What libraries of Segment and RudderStack fetch before they send anything. The answer sends them back here, so that
-/// a shop sets one address.
+/// Serves the settings that Segment and RudderStack libraries fetch before sending. The response points them back to
+/// this service, so a shop configures only one address.
 /// </summary>
 internal static class SettingsEndpoints
 {
@@ -22,7 +22,7 @@ internal static class SettingsEndpoints
         group.MapMethods("/sourceConfig", _getAndHead, GetRudderStackSettings).WithName(nameof(GetRudderStackSettings))
             .WithSummary("Tells RudderStack's libraries to send their events.");
 
-        // Nobody here needs to know how often a page calls Segment's library.
+        // The usage metrics of Segment's library are accepted and discarded.
         app.MapPost("/v1/m", () => TypedResults.Ok(new { Success = true }))
             .AllowAnonymous().AllowPages().ExcludeFromDescription();
     }
@@ -45,7 +45,7 @@ internal sealed record SegmentSettings
 {
     public required SegmentIntegrations Integrations { get; init; }
 
-    /// <summary>No rules for events, and no code that changes them.</summary>
+    /// <summary>Empty, because there is no tracking plan and no code that transforms events.</summary>
     public IReadOnlyDictionary<string, string> Plan { get; } = new Dictionary<string, string>();
 
     public IReadOnlyDictionary<string, string> EdgeFunction { get; } = new Dictionary<string, string>();
@@ -53,24 +53,24 @@ internal sealed record SegmentSettings
     public SegmentMetrics Metrics { get; } = new(0);
 }
 
-/// <summary>Where events go: here, and nowhere else.</summary>
+/// <summary>The destinations for events. This service is the only one.</summary>
 internal sealed record SegmentIntegrations
 {
     [JsonPropertyName("Segment.io")]
     public required SegmentTarget Segment { get; init; }
 }
 
-/// <summary>An address in the parts that the libraries put together.</summary>
+/// <summary>The parts from which the libraries build the destination address.</summary>
 internal sealed record SegmentTarget(string ApiKey, string ApiHost, string Protocol);
 
-/// <summary>The share of calls that a library counts and reports.</summary>
+/// <summary>The fraction of calls that a library reports as usage metrics.</summary>
 /// <param name="SampleRate">The share of calls, from 0 to 1.</param>
 internal sealed record SegmentMetrics(double SampleRate);
 
 /// <summary>Settings as RudderStack's libraries read them.</summary>
 internal sealed record RudderStackSettings(RudderStackSource Source);
 
-/// <summary>A sender that has nothing else to do than to send here.</summary>
+/// <summary>A RudderStack source with no destination other than this service.</summary>
 internal sealed record RudderStackSource
 {
     public required string Id { get; init; }

@@ -12,10 +12,10 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.Endpoints;
 
-/// <summary>What is stated of the shop; all services follow it within seconds.</summary>
+/// <summary>Reads and changes the shop's settings. All services apply a change within seconds.</summary>
 internal static class ShopEndpoints
 {
-    // What holds amounts in the base currency.
+    // The message types that contain amounts in the base currency.
     private static readonly string[] _withAmounts =
         [nameof(OrderPlaced), nameof(OrderRefunded), nameof(PaymentAttempted), nameof(ProductChanged)];
 
@@ -53,7 +53,7 @@ internal static class ShopEndpoints
 
         if (configuration[$"{ShopOptions.Section}:{nameof(ShopOptions.Path)}"] is not { } path)
         {
-            return Conflict("There is no file to keep it in: set Shop__Path for all services, or Shop__TimeZone etc.");
+            return Conflict("There is no settings file: set Shop__Path for all services, or Shop__TimeZone etc.");
         }
 
         if (Fixed(ShopDescription.Of(shop.Description), stated, configuration) is { } variable)
@@ -69,7 +69,7 @@ internal static class ShopEndpoints
                 + "be converted. Only an empty shop can change its base currency.");
         }
 
-        // Other services may reach the file through links of their own, so the target is replaced, not the link.
+        // Other services may reach the file through their own links, so the target is replaced instead of the link.
         if (new FileInfo(path) is { LinkTarget: not null } link)
         {
             path = link.ResolveLinkTarget(returnFinalTarget: true)!.FullName;
@@ -85,7 +85,7 @@ internal static class ShopEndpoints
         return TypedResults.Ok(stated);
     }
 
-    // Whatever the environment states wins over the file: a change of it would have no effect.
+    // Finds a changed setting that the environment overrides, because changing it in the file would have no effect.
     private static string? Fixed(ShopDescription now, ShopDescription stated, IConfiguration configuration)
     {
         var was = JsonSerializer.SerializeToElement(now, _file);
@@ -105,10 +105,10 @@ internal static class ShopEndpoints
             .Sum(count => count.Value);
 
     private static ProblemHttpResult Conflict(string detail) => TypedResults.Problem(
-        title: "The shop stays as it is", detail: detail, statusCode: StatusCodes.Status409Conflict);
+        title: "The shop was not changed", detail: detail, statusCode: StatusCodes.Status409Conflict);
 }
 
-/// <summary>The shop as people state it.</summary>
+/// <summary>The shop's settings.</summary>
 /// <example>
 /// {"name": "Tea Shop", "country": "GB", "timeZone": "Europe/London", "baseCurrency": "GBP", "languages": ["en"],
 ///  "rates": [{"currency": "EUR", "rate": 0.85}]}
@@ -116,25 +116,25 @@ internal static class ShopEndpoints
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ShopDescription
 {
-    /// <summary>What people call it.</summary>
+    /// <summary>The shop's display name.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>ISO 3166 code of the country that it sells in mostly.</summary>
+    /// <summary>The ISO 3166 code of the shop's main market.</summary>
     public string Country { get; init; } = "";
 
-    /// <summary>IANA name.</summary>
+    /// <summary>The IANA name of the shop's time zone, for example "Europe/Berlin".</summary>
     public string TimeZone { get; init; } = "UTC";
 
     /// <summary>ISO 4217 code of the currency that all amounts are converted to.</summary>
     public string BaseCurrency { get; init; } = "GBP";
 
-    /// <summary>Languages of its pages, the main one first.</summary>
+    /// <summary>The languages of the shop's pages, with the main one first.</summary>
     public IReadOnlyList<string> Languages { get; init; } = [];
 
-    /// <summary>What other currencies are worth.</summary>
+    /// <summary>The exchange rates of other currencies to the base currency.</summary>
     public IReadOnlyList<CurrencyRate> Rates { get; init; } = [];
 
-    /// <summary>The shop's own events that are counted by customer.</summary>
+    /// <summary>The names of the custom events that are counted per customer.</summary>
     public IReadOnlyList<string> Events { get; init; } = [];
 
     public static ShopDescription Of(ShopOptions options) => new()

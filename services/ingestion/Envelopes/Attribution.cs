@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>Reads what brought a visitor: the campaign and the host of the referring page.</summary>
+/// <summary>Reads where a visitor came from: the campaign and the host of the referring page.</summary>
 internal static class Attribution
 {
     private const int MaxHostLength = 253;

@@ -5,11 +5,12 @@ using System.Text.Json;
 namespace Ecom.Ingestion.Envelopes;
 
 /// <summary>
-/// What a batch states in <c>context</c> for all its events: it is merged into each event's, whose own values win.
+/// The <c>context</c> that a batch provides for all its events. It is merged into each event's context, whose own
+/// values take precedence.
 /// </summary>
 internal sealed class BatchContext
 {
-    // It is held, and kept where an event is refused, once for each event of the batch.
+    // The context is copied into each event of the batch, and is stored with each rejected one.
     private const int LargestBytes = 8 * 1024;
 
     private readonly JsonElement _shared;
@@ -20,11 +21,11 @@ internal sealed class BatchContext
         Fault = fault;
     }
 
-    /// <summary>Why it is left out; null if it is not.</summary>
+    /// <summary>Why the context is ignored, or null if it is used.</summary>
     public Rejection? Fault { get; }
 
-    /// <param name="context">One well-formed JSON value; null if the batch states none.</param>
-    /// <param name="deepest">Most levels of an event.</param>
+    /// <param name="context">One well-formed JSON value, or null if the batch has no context.</param>
+    /// <param name="deepest">The maximum nesting depth of an event.</param>
     /// <returns>Null if there is nothing to merge.</returns>
     public static BatchContext? Read(ReadOnlyMemory<byte>? context, int deepest)
     {
@@ -45,7 +46,7 @@ internal sealed class BatchContext
 
         try
         {
-            // In an event's shape, so that one merge serves every level and an event's depth holds for it too.
+            // Wrapped like an event, so that one recursive merge handles every level and the event depth limit applies.
             byte[] shape = [.. "{\"context\":"u8, .. json.Span, (byte)'}'];
             using var document = JsonDocument.Parse(shape, new JsonDocumentOptions { MaxDepth = deepest });
             return new BatchContext(document.RootElement.Clone(), null);
@@ -56,7 +57,7 @@ internal sealed class BatchContext
         }
     }
 
-    /// <summary>The event with this context in it.</summary>
+    /// <summary>Returns the event with this context merged in.</summary>
     /// <exception cref="JsonException">The event is deeper than <paramref name="options"/> allow.</exception>
     public ReadOnlyMemory<byte> MergeInto(ReadOnlyMemory<byte> json, JsonDocumentOptions options)
     {
@@ -74,7 +75,7 @@ internal sealed class BatchContext
     private static BatchContext Without(string reason, string? detail = null) =>
         new(default, new Rejection(reason, "$.context", detail));
 
-    // Names and values go as they came: invalid text is for the reader of the event to find.
+    // Names and values are copied as raw bytes. The event reader reports invalid text.
     private static void Write(ArrayBufferWriter<byte> to, JsonElement own, JsonElement shared)
     {
         to.Write("{"u8);

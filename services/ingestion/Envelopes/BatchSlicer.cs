@@ -5,12 +5,13 @@ using Ecom.Ingestion.Cleaning;
 namespace Ecom.Ingestion.Envelopes;
 
 /// <summary>
-/// Cuts a batch into its events without reading them, so that a bad event does not harm its neighbours.
+/// Splits a batch into its events without parsing them, so that one invalid event does not affect the others.
 /// </summary>
 internal static class BatchSlicer
 {
     /// <summary>
-    /// The events' places in <paramref name="body"/>, and what the batch states for all of them.
+    /// Returns the events as slices of <paramref name="body"/>, with the values that the batch provides for all of
+    /// them.
     /// </summary>
     /// <exception cref="JsonException">The body is not JSON, or not an object with an array <c>batch</c>.</exception>
     public static Batch Slice(ReadOnlyMemory<byte> body, string arrayName = "batch")
@@ -59,8 +60,8 @@ internal static class BatchSlicer
         return new Batch(events ?? throw new JsonException($"The array \"{arrayName}\" is missing."), sentAt, context);
     }
 
-    /// <summary>The values of a body that is an array.</summary>
-    /// <exception cref="JsonException">The body is none.</exception>
+    /// <summary>Splits a body that is a JSON array into its elements.</summary>
+    /// <exception cref="JsonException">The body is not a JSON array.</exception>
     public static Batch SliceArray(ReadOnlyMemory<byte> body)
     {
         var reader = ReaderOf(body);
@@ -70,7 +71,7 @@ internal static class BatchSlicer
             : new Batch(events, null, null);
     }
 
-    /// <summary>The <c>writeKey</c> that a body states next to its events; null if it states none.</summary>
+    /// <summary>Returns the top-level <c>writeKey</c> of a body, or null if there is none.</summary>
     /// <exception cref="JsonException">The body is not JSON.</exception>
     public static string? FindKey(ReadOnlyMemory<byte> body)
     {
@@ -100,7 +101,7 @@ internal static class BatchSlicer
     }
 
     /// <summary>Checks that a body is one well-formed JSON value.</summary>
-    /// <exception cref="JsonException">It is not.</exception>
+    /// <exception cref="JsonException">The body is not well-formed.</exception>
     public static void Check(ReadOnlyMemory<byte> body)
     {
         var reader = ReaderOf(body);
@@ -112,7 +113,7 @@ internal static class BatchSlicer
         }
     }
 
-    // Depth is limited for each event; the reader keeps one bit per level, so that deep nonsense is only scanned.
+    // Depth is limited per event, not here. The reader needs one bit per level, so deeply nested input is only scanned.
     private static Utf8JsonReader ReaderOf(ReadOnlyMemory<byte> body) =>
         new(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
 
@@ -143,7 +144,7 @@ internal static class BatchSlicer
         return body[start..(int)reader.BytesConsumed];
     }
 
-    // A time of sending that cannot be read corrects no clock, and costs no event.
+    // An unreadable time of sending is ignored. It disables clock correction but rejects no event.
     private static DateTimeOffset? ReadTime(ref Utf8JsonReader reader)
     {
         if (reader.TokenType is not (JsonTokenType.String or JsonTokenType.Number))
@@ -166,8 +167,8 @@ internal static class BatchSlicer
 
 /// <summary>A batch before its events are read.</summary>
 /// <param name="Events">Each event as sent.</param>
-/// <param name="SentAt">Time of sending, for events that state none.</param>
-/// <param name="Context">The context of all events as sent; null if none is stated.</param>
+/// <param name="SentAt">The time of sending, for events without their own.</param>
+/// <param name="Context">The raw context for all events, or null if there is none.</param>
 internal sealed record Batch(
     IReadOnlyList<ReadOnlyMemory<byte>> Events, DateTimeOffset? SentAt, ReadOnlyMemory<byte>? Context)
 {

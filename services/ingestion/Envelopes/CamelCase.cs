@@ -3,10 +3,10 @@ using System.Globalization;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>Names of fields as many programs write them: "orderId" for "order_id".</summary>
+/// <summary>Converts field names from snake case to camel case, such as "order_id" to "orderId".</summary>
 internal static class CamelCase
 {
-    // Only names that the service itself looks for come here.
+    // The cache is bounded, because only names that the service itself looks up are converted.
     private static readonly ConcurrentDictionary<string, string> _known = new(StringComparer.Ordinal);
 
     public static string Of(string name) => _known.GetOrAdd(name, static name =>

@@ -4,7 +4,7 @@ using Ecom.ServiceDefaults.Privacy;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>What every event states about itself, read and cleaned; the vocabulary maps the rest.</summary>
+/// <summary>The cleaned fields that all events share. The vocabulary maps the remaining fields.</summary>
 internal sealed record Envelope
 {
     public required Guid EventId { get; init; }
@@ -13,10 +13,10 @@ internal sealed record Envelope
 
     public required Receipt Receipt { get; init; }
 
-    /// <summary>Event time, UTC; the time of receipt while the stated one is faulty.</summary>
+    /// <summary>The event time in UTC, or the time of receipt if the provided time is invalid.</summary>
     public required DateTimeOffset OccurredAt { get; init; }
 
-    /// <summary>When the sender says that it sent it; null if not stated.</summary>
+    /// <summary>The time of sending reported by the sender, or null if not provided.</summary>
     public DateTimeOffset? SentAt { get; init; }
 
     public string? CustomerId { get; init; }
@@ -27,7 +27,7 @@ internal sealed record Envelope
 
     public required Source Source { get; init; }
 
-    /// <summary>The event as a whole.</summary>
+    /// <summary>The event's root object.</summary>
     public required Fields Root { get; init; }
 
     public required Fields Properties { get; init; }
@@ -38,7 +38,7 @@ internal sealed record Envelope
 
     public IReadOnlyList<ConsentStatement> Consents { get; init; } = [];
 
-    /// <summary>Customer id, else anonymous id, else what the contract names.</summary>
+    /// <summary>Returns the customer id, or else the anonymous id, the given fallback or the message id.</summary>
     public string PartitionKey(string? otherwise = null) => CustomerId ?? AnonymousId ?? otherwise ?? MessageId;
 
     public static Envelope Read(Fields root, Guid eventId, Receipt receipt, PersonalData personal, bool isCustom)
@@ -67,7 +67,8 @@ internal sealed record Envelope
         };
     }
 
-    // Whoever reads the key in a page could claim to be any customer, and would see and spoil what is kept of them.
+    // Anyone who reads the key from a page could claim to be any customer, and could then see and corrupt that
+    // customer's data.
     private static string? Unproven(Fields root)
     {
         if (!root.Lacks("userId"))
@@ -78,13 +79,13 @@ internal sealed record Envelope
         return null;
     }
 
-    // The one place that knows which of an event's times is meant: see "Time" in docs/reference/events.md.
+    // This is the only place that chooses among an event's timestamps. The event reference describes the rules.
     private static DateTimeOffset ReadTime(Fields root, Receipt receipt, bool backfill)
     {
         var original = root.Time("originalTimestamp");
         var timestamp = root.Time("timestamp");
 
-        // An earlier receiver has already corrected `timestamp`, by the clock that `sentAt` was meant for.
+        // An upstream receiver has already corrected `timestamp`, so `sentAt` must not be applied again.
         var isCorrected = timestamp is not null
             && (!root.Lacks("receivedAt") || (original is not null && original != timestamp));
         var sentAt = isCorrected ? null : root.Time("sentAt") ?? receipt.SentAt;

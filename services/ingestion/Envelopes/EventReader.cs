@@ -8,7 +8,7 @@ using Ecom.ServiceDefaults.Privacy;
 namespace Ecom.Ingestion.Envelopes;
 
 /// <summary>
-/// Bytes of one event → a contract message, or the reason why not. Pure: it reads no clock and keeps nothing.
+/// Converts one event's JSON to a contract message or a rejection. It reads no clock and has no state.
 /// </summary>
 internal sealed class EventReader(
     EventVocabulary vocabulary, PersonalData personal, int largestEventBytes, int deepestEvent)
@@ -16,8 +16,8 @@ internal sealed class EventReader(
     private const string Unknown = "unknown";
 
     /// <param name="json">One well-formed JSON value.</param>
-    /// <param name="receipt">What the request says.</param>
-    /// <param name="type">The event's type where the address states it; null to read it from the event.</param>
+    /// <param name="receipt">The details of the request.</param>
+    /// <param name="type">The event's type if the route determines it, or null to read it from the event.</param>
     public ReadEvent Read(ReadOnlyMemory<byte> json, Receipt receipt, string? type = null)
     {
         var eventId = Guid.CreateVersion7(receipt.ReceivedAt);
@@ -37,13 +37,13 @@ internal sealed class EventReader(
         }
         catch (JsonException)
         {
-            // The caller has seen that it is well-formed, so only the depth is left.
+            // The caller has checked that the JSON is well-formed, so only the depth can be the cause.
             return Unreadable(eventId, receipt, new Rejection(
                 Reasons.EventTooDeep, "$", $"at most {deepestEvent} levels"));
         }
         catch (InvalidOperationException)
         {
-            // Half of a surrogate pair in the name of a field: it shows when names are compared, wherever that is.
+            // A lone surrogate in a field name throws wherever names are compared.
             return Unreadable(eventId, receipt, new Rejection(Reasons.InvalidText, "$", "the name of a field"));
         }
     }
@@ -70,7 +70,7 @@ internal sealed class EventReader(
         var mapped = fault.Rejection is null ? entry?.Map(envelope) : null;
         if (receipt.IsPublic && mapped?.Message is not (null or Interaction or CustomEvent))
         {
-            fault.Set(new Rejection(Reasons.PublicKey, "$", "a public key can only send what a visitor does"));
+            fault.Set(new Rejection(Reasons.PublicKey, "$", "a public key can only send visitor events"));
         }
 
         var read = new ReadEvent
@@ -125,7 +125,7 @@ internal sealed class EventReader(
             return envelope;
         }
 
-        // The id that somebody had before belongs to the customer from now on, as a browser's does.
+        // The previous id now belongs to the customer, like a browser id.
         root.RequiredId("userId", Reasons.UserIdMissing);
         var before = root.RequiredId("previousId", Reasons.PreviousIdMissing);
         return envelope with { AnonymousId = before == envelope.CustomerId ? null : before };

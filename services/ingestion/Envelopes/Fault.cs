@@ -1,17 +1,19 @@
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>What is wrong with an event, or with a line of it.</summary>
+/// <summary>Collects the errors in an event or in one of its lines.</summary>
 internal sealed class Fault
 {
     private List<Rejection>? _leftOut;
 
-    /// <summary>The first thing that refuses it; null while nothing does.</summary>
+    /// <summary>The first error that rejects it, or null if there is none.</summary>
     public Rejection? Rejection { get; private set; }
 
-    /// <summary>Values that could not be read and are not needed, the first reason for each.</summary>
+    /// <summary>
+    /// The optional values that were ignored because they could not be read, with the first reason for each.
+    /// </summary>
     public IReadOnlyList<Rejection> LeftOut => _leftOut ?? [];
 
-    /// <summary>Why the value at a path was left out; null if it was not.</summary>
+    /// <summary>Returns why the value at a path was ignored, or null if it was not.</summary>
     public Rejection? WhyWithout(string path) => _leftOut?.Find(value => value.Path == path);
 
     public void Set(Rejection rejection) => Rejection ??= rejection;

@@ -6,17 +6,17 @@ using Ecom.ServiceDefaults.Tables;
 namespace Ecom.Ingestion.Envelopes;
 
 /// <summary>
-/// A JSON object of an event, read as typed and cleaned values. The first thing that is wrong in the event (or in the
-/// line, which has a fault of its own) is remembered and the reading goes on, so that a mapping reads straight through
-/// and asks once at its end.
+/// Reads typed, cleaned values from a JSON object in an event. The first error in the event, or in a line with its own
+/// errors, is recorded and reading continues, so a mapping checks for errors only once at the end.
 /// </summary>
-/// <param name="element">The object; undefined if there is none.</param>
+/// <param name="element">The object, or undefined if it is absent.</param>
 /// <param name="path">JSON path of the object inside the event.</param>
-/// <param name="fault">Takes what is found wrong.</param>
+/// <param name="fault">Collects the errors.</param>
 /// <param name="describes">
-/// The values only describe the event: one that cannot be read is null and named in the verdict, and costs no event.
+/// Whether the values are only descriptive. An unreadable one is then returned as null and reported as ignored instead
+/// of rejecting the event.
 /// </param>
-/// <param name="unsigned">Numbers count without their sign.</param>
+/// <param name="unsigned">Whether numbers are read as absolute values.</param>
 internal sealed class Fields(
     JsonElement element, string path, Fault fault, bool describes = false, bool unsigned = false)
 {
@@ -24,25 +24,29 @@ internal sealed class Fields(
 
     public Fault Fault => fault;
 
-    /// <summary>The object as it was stated.</summary>
+    /// <summary>The raw JSON object.</summary>
     public JsonElement Element => element;
 
-    /// <summary>The same object, whose values only describe.</summary>
+    /// <summary>
+    /// A view of the same object in which unreadable values are ignored instead of rejecting the event.
+    /// </summary>
     public Fields Describing => describes ? this : new Fields(element, path, fault, describes: true, unsigned);
 
-    /// <summary>The same object, whose numbers count without their sign.</summary>
+    /// <summary>A view of the same object that reads numbers as absolute values.</summary>
     public Fields Unsigned => new(element, path, fault, describes, unsigned: true);
 
     public bool IsUnsigned => unsigned;
 
-    /// <summary>True if nothing was stated under this name: absent, null, or empty text.</summary>
+    /// <summary>Returns whether the field is absent, null or an empty string.</summary>
     public bool Lacks(string name) => Find(name).ValueKind == JsonValueKind.Undefined;
 
-    /// <summary>True if an object is stated under this name.</summary>
+    /// <summary>Returns whether the field is an object.</summary>
     public bool IsObject(string name) => Find(name).ValueKind == JsonValueKind.Object;
 
-    /// <summary>The names under which something is stated; one that is not text is named in the verdict.</summary>
-    /// <param name="withNulls">Whether those count whose value is null.</param>
+    /// <summary>
+    /// Returns the names of the fields that have a value. A name that is not valid text is reported as ignored.
+    /// </summary>
+    /// <param name="withNulls">Whether to include fields whose value is null.</param>
     public IEnumerable<string> Names(bool withNulls = false)
     {
         if (element.ValueKind != JsonValueKind.Object)
@@ -64,10 +68,10 @@ internal sealed class Fields(
         }
     }
 
-    /// <summary>True if true or false is stated under this name.</summary>
+    /// <summary>Returns whether the field is a JSON Boolean.</summary>
     public bool IsFlag(string name) => Find(name).ValueKind is JsonValueKind.True or JsonValueKind.False;
 
-    /// <summary>An object inside this one; an empty one if absent.</summary>
+    /// <summary>Returns a nested object, or an empty one if it is absent.</summary>
     public Fields Object(string name)
     {
         var value = Find(name);
@@ -80,7 +84,7 @@ internal sealed class Fields(
         return new Fields(value, $"{path}.{name}", fault, describes, unsigned);
     }
 
-    /// <summary>An array inside this one; null if absent.</summary>
+    /// <summary>Returns a nested array, or null if it is absent.</summary>
     public JsonElement? Array(string name)
     {
         var value = Find(name);
@@ -93,7 +97,8 @@ internal sealed class Fields(
     }
 
     /// <summary>
-    /// Clean text of any length; numbers count as text, because shops send numeric ids. Null if absent.
+    /// Returns cleaned text of any length, or null if it is absent. Numbers are accepted because shops send numeric
+    /// ids.
     /// </summary>
     public string? Text(string name)
     {
@@ -107,7 +112,7 @@ internal sealed class Fields(
                 }
                 catch (InvalidOperationException)
                 {
-                    // Bytes that are no UTF-8, or half of a surrogate pair: only reading the text shows it.
+                    // Invalid UTF-8 and lone surrogates are only detected when the text is read.
                     Fail(Reasons.InvalidText, name);
                     return null;
                 }
@@ -122,7 +127,7 @@ internal sealed class Fields(
         }
     }
 
-    /// <summary>Text that describes: cut to 500 characters. Null if absent.</summary>
+    /// <summary>Returns descriptive text truncated to 500 characters, or null if it is absent.</summary>
     public string? Description(string name) =>
         Text(name) is { } text ? CleanText.Cut(text, CleanText.LongestDescription) : null;
 
@@ -140,7 +145,7 @@ internal sealed class Fields(
     }
 
     /// <summary>
-    /// An id of 1–100 characters; null if absent, or if it is a placeholder, which the verdict names.
+    /// Returns an id of 1–100 characters. Returns null if it is absent or a placeholder, which is reported as ignored.
     /// </summary>
     public string? Id(string name)
     {
@@ -151,11 +156,11 @@ internal sealed class Fields(
     }
 
     /// <summary>
-    /// The id of somebody; null if absent, or if it stands for everybody who is not signed in, which the verdict names.
+    /// Returns a person's id. Returns null if it is absent or a generic guest id, which is reported as ignored.
     /// </summary>
     /// <param name="name">Name of the field.</param>
     /// <param name="isNamedTwice">
-    /// Another id names them too, so that 0 is no customer but what many shops have for a guest.
+    /// Whether another id also identifies the person. In that case 0 is treated as a guest id.
     /// </param>
     public string? Person(string name, bool isNamedTwice = false) =>
         Id(name) is not { } id ? null
@@ -163,8 +168,8 @@ internal sealed class Fields(
         : id;
 
     /// <summary>
-    /// Text of any length that identifies somebody, such as an address; null if absent, or if it is a
-    /// placeholder, which the verdict names.
+    /// Returns identifying text of any length, such as an address. Returns null if it is absent or a placeholder, which
+    /// is reported as ignored.
     /// </summary>
     public string? Identifying(string name) => Text(name) is { } text ? Identifying(name, text) : null;
 
@@ -177,7 +182,7 @@ internal sealed class Fields(
         return null;
     }
 
-    /// <summary>An id that must be there.</summary>
+    /// <summary>Returns a required id, or records an error and returns an empty string.</summary>
     public string RequiredId(string name, string reasonIfMissing)
     {
         var id = Id(name);
@@ -193,7 +198,7 @@ internal sealed class Fields(
         return id ?? "";
     }
 
-    /// <summary>A number, also when it is written as text ("12.50"); null if absent.</summary>
+    /// <summary>Returns a number, which may be written as text ("12.50"), or null if it is absent.</summary>
     public decimal? Number(string name)
     {
         var value = Find(name);
@@ -211,7 +216,7 @@ internal sealed class Fields(
         }
     }
 
-    /// <summary>A whole number that fits 32 bits; null if absent.</summary>
+    /// <summary>Returns a 32-bit integer, or null if it is absent.</summary>
     public int? Whole(string name)
     {
         if (Number(name) is not { } number)
@@ -234,7 +239,7 @@ internal sealed class Fields(
         return (int)number;
     }
 
-    /// <summary>True or false, also as text, 1 or 0; null if absent.</summary>
+    /// <summary>Returns a Boolean, which may be written as text, 1 or 0, or null if it is absent.</summary>
     public bool? Flag(string name)
     {
         var value = Find(name);
@@ -280,10 +285,13 @@ internal sealed class Fields(
             : new DateTimeOffset(time.ToUniversalTime());
     }
 
-    /// <summary>The two-letter code of a country, which only describes; null if absent or unknown.</summary>
+    /// <summary>
+    /// Returns a two-letter country code, or null if it is absent or unknown. An unknown country never rejects the
+    /// event.
+    /// </summary>
     public string? Country(string name) => Known(name, Countries.Code(Text(name)), Reasons.CountryUnknown);
 
-    /// <summary>Remembers that the value under <paramref name="name"/> cannot be used.</summary>
+    /// <summary>Records that the field <paramref name="name"/> is invalid.</summary>
     public void Fail(string reason, string name, string? detail = null)
     {
         var rejection = new Rejection(reason, $"{path}.{name}", detail);
@@ -297,7 +305,10 @@ internal sealed class Fields(
         }
     }
 
-    /// <summary>What was made of the value under <paramref name="name"/>; if nothing, the verdict says so.</summary>
+    /// <summary>
+    /// Returns the value parsed from the field <paramref name="name"/>. If the field is present but could not be
+    /// parsed, it is reported as ignored.
+    /// </summary>
     public T? Known<T>(string name, T? made, string reason)
         where T : class
     {
@@ -309,11 +320,11 @@ internal sealed class Fields(
         return made;
     }
 
-    /// <summary>What is stated under a name, unread; undefined if nothing is.</summary>
+    /// <summary>Returns a field's raw value, or undefined if it is missing.</summary>
     public JsonElement Value(string name) => Find(name);
 
     /// <summary>
-    /// A text, number, true or false as clean text; null if it is none of these, cannot be read, or is empty.
+    /// Converts a string, number or Boolean to cleaned text. Returns null for other, unreadable or empty values.
     /// </summary>
     public static string? TextIn(JsonElement value)
     {
@@ -334,7 +345,7 @@ internal sealed class Fields(
         }
     }
 
-    /// <summary>False for null and empty text, which say as little as nothing.</summary>
+    /// <summary>Returns false for null and the empty string, which count as missing.</summary>
     public static bool IsStated(JsonElement value) =>
         value.ValueKind != JsonValueKind.Null
         && (value.ValueKind != JsonValueKind.String || !value.ValueEquals(ReadOnlySpan<byte>.Empty));
@@ -351,7 +362,7 @@ internal sealed class Fields(
         }
     }
 
-    // "order_id" is "orderId" to programs that write all names so.
+    // Also finds the camel case form of a name, such as "orderId" for "order_id".
     private JsonElement Find(string name) =>
         element.ValueKind != JsonValueKind.Object ? default
         : element.TryGetProperty(name, out var value) && IsStated(value) ? value

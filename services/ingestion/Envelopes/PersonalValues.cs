@@ -3,7 +3,7 @@ using Ecom.ServiceDefaults.Privacy;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>Tells personal values from others, by the name of their field or by their look.</summary>
+/// <summary>Detects personal values by their field name or their format.</summary>
 internal static partial class PersonalValues
 {
     private const int FewestCardDigits = 14;
@@ -19,10 +19,10 @@ internal static partial class PersonalValues
     /// <summary>Whether a field of this name is personal in every event.</summary>
     public static bool IsPersonal(string name) => _masked.Contains(name);
 
-    /// <summary>Whether the values of a field are only ever kept as keyed hashes, by its name.</summary>
-    /// <param name="name">The field.</param>
+    /// <summary>Returns whether a field with this name is stored only as a keyed hash.</summary>
+    /// <param name="name">The field's name.</param>
     /// <param name="clean">The value as clean text.</param>
-    /// <param name="personal">Makes the hash.</param>
+    /// <param name="personal">Computes the hash.</param>
     /// <param name="hashed">The hash; null if the value cannot be read.</param>
     public static bool IsHashed(string name, string? clean, PersonalData personal, out HashedValue? hashed)
     {
@@ -40,7 +40,7 @@ internal static partial class PersonalValues
         return isPersonal;
     }
 
-    /// <summary>A text without clear addresses of e-mail, numbers of cards and of phones.</summary>
+    /// <summary>Hides e-mail addresses, card numbers and phone numbers in a text.</summary>
     public static string Masked(string text, PersonalData personal)
     {
         if (Phone().IsMatch(text) || IsCard(text, personal))
@@ -53,7 +53,7 @@ internal static partial class PersonalValues
             : text;
     }
 
-    // Barcodes have 13 digits at most, and no card in use has so few.
+    // Barcodes have at most 13 digits, and no card in use has so few.
     private static bool IsCard(string text, PersonalData personal) =>
         text.Length >= FewestCardDigits && text.Count(char.IsAsciiDigit) >= FewestCardDigits
         && PersonalData.IsCardNumber(text) && personal.CardNumber(text)?.Derived is not null;

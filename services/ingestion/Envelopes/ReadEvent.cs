@@ -2,41 +2,46 @@ using Ecom.Contracts.Customers;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>An event after reading: either a contract message or the reason why there is none.</summary>
+/// <summary>The result of reading an event: either a contract message or a rejection.</summary>
 internal sealed record ReadEvent
 {
-    /// <summary>Id that ingestion gave.</summary>
+    /// <summary>The id assigned by ingestion.</summary>
     public required Guid EventId { get; init; }
 
-    /// <summary>The sender's id, or ours as text if it gave none: with the client, the key of deduplication.</summary>
+    /// <summary>
+    /// The sender's message id, or the event id if none was sent. Together with the client, it is the deduplication
+    /// key.
+    /// </summary>
     public required string MessageId { get; init; }
 
     /// <summary>The key's client.</summary>
     public required string Client { get; init; }
 
     /// <summary>
-    /// What it is: the interaction kind or the contract's name; the stated event name if it was refused.
+    /// The interaction kind or the contract's name. For a rejected event, it is the event name as sent.
     /// </summary>
     public required string Kind { get; init; }
 
-    /// <summary>The contract message (an <c>Interaction</c> for behaviour); null if refused.</summary>
+    /// <summary>
+    /// The contract message (an <c>Interaction</c> for behaviour), or null if the event was rejected.
+    /// </summary>
     public object? Message { get; init; }
 
-    /// <summary>Why it was refused; null if it was not.</summary>
+    /// <summary>Why the event was rejected, or null if it was not.</summary>
     public Rejection? Rejection { get; init; }
 
     public string? CustomerId { get; init; }
 
     public string? AnonymousId { get; init; }
 
-    /// <summary>Whether it gives the customer what was done under <see cref="AnonymousId"/> before.</summary>
+    /// <summary>Whether the event assigns the earlier activity of <see cref="AnonymousId"/> to the customer.</summary>
     public bool IsAlias { get; init; }
 
     public required DateTimeOffset OccurredAt { get; init; }
 
     public required DateTimeOffset ReceivedAt { get; init; }
 
-    /// <summary>The batch's time of sending: a replay must correct clocks as the first reading did.</summary>
+    /// <summary>The batch's time of sending, which a replay needs to repeat the original clock correction.</summary>
     public DateTimeOffset? SentAt { get; init; }
 
     /// <summary>W3C trace context of the request; null if it is not sampled.</summary>
@@ -46,12 +51,14 @@ internal sealed record ReadEvent
     public bool Backfill { get; init; }
 
     /// <summary>
-    /// The shop's own id of what happened, such as an order or a refund: with the kind it is accepted once, whatever
-    /// the message ids. Null if it can happen again.
+    /// The shop's id for a unique occurrence, such as an order or refund. Each kind and id is accepted once, regardless
+    /// of message ids. Null for repeatable events.
     /// </summary>
     public string? BusinessId { get; init; }
 
-    /// <summary>What to tell if the event is the first to name both its browser and its customer; else null.</summary>
+    /// <summary>
+    /// The message to publish if this event is the first to link its browser and its customer; otherwise null.
+    /// </summary>
     public CustomerIdentified? Link { get; init; }
 
     /// <summary>The customer's grants and withdrawals. Withdrawals count even if the event is rejected.</summary>
@@ -60,39 +67,42 @@ internal sealed record ReadEvent
     /// <summary>Keyed hash of the phone number among the traits.</summary>
     public string? PhoneHash { get; init; }
 
-    /// <summary>Lines of an order or refund as sent.</summary>
+    /// <summary>The number of order or refund lines that were sent.</summary>
     public int LineCount { get; init; }
 
-    /// <summary>The lines that were refused.</summary>
+    /// <summary>The lines that were rejected.</summary>
     public IReadOnlyList<RejectedLine> RejectedLines { get; init; } = [];
 
-    /// <summary>Known values that could not be read and were left out.</summary>
+    /// <summary>Known values that were ignored because they could not be read.</summary>
     public IReadOnlyList<Rejection> LeftOut { get; init; } = [];
 
-    /// <summary>What is kept if the event is refused, personal values sealed; null if nothing can be kept.</summary>
+    /// <summary>
+    /// The JSON to store if the event is rejected, with personal values sealed. Null if nothing can be stored.
+    /// </summary>
     public string? Payload { get; init; }
 
-    /// <summary>What a refund leaves for its order to say; null if it says all.</summary>
+    /// <summary>The details that a refund needs from its order, or null if it is complete.</summary>
     public FromOrder? FromOrder { get; init; }
 
     /// <summary>
-    /// The fields that a product without a name states: the others stay as they are. Null if the product is whole.
+    /// The fields provided by a partial product update, which has no name. Other fields stay unchanged. Null for a
+    /// complete product.
     /// </summary>
     public IReadOnlySet<string>? Stated { get; init; }
 }
 
-/// <summary>What a refund leaves for its order to say.</summary>
-/// <param name="IsWhole">All of the order goes back: its lines and its total.</param>
-/// <param name="HasTotal">The refund states its total.</param>
-/// <param name="HasCurrency">The refund states its currency, or there is only one.</param>
-/// <param name="Products">Products whose price the refund does not state.</param>
+/// <summary>Describes which details of a refund must be taken from its order.</summary>
+/// <param name="IsWhole">Whether the entire order is refunded, with all its lines and its total.</param>
+/// <param name="HasTotal">Whether the refund provides its total.</param>
+/// <param name="HasCurrency">Whether the refund provides its currency, or the shop has only one.</param>
+/// <param name="Products">The products whose price the refund does not provide.</param>
 internal sealed record FromOrder(bool IsWhole, bool HasTotal, bool HasCurrency, IReadOnlySet<string> Products)
 {
-    /// <summary>Whether the refund says nothing without its order.</summary>
+    /// <summary>Whether the refund cannot be completed without its order.</summary>
     public bool NeedsOrder => IsWhole || Products.Count > 0;
 }
 
-/// <summary>A line that was refused by itself.</summary>
+/// <summary>A line that was rejected individually.</summary>
 /// <param name="Reason">One of <see cref="Reasons"/>.</param>
 /// <param name="Path">JSON path of the line inside the event.</param>
 /// <param name="Payload">The line as sent.</param>

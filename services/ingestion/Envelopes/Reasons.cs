@@ -1,6 +1,8 @@
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>The closed list of reasons for a rejected event or line; docs/reference/events.md has the rules.</summary>
+/// <summary>
+/// The reason codes for rejected events and lines and for ignored fields. The event reference describes the rules.
+/// </summary>
 internal static class Reasons
 {
     // The event as a whole.
@@ -24,7 +26,7 @@ internal static class Reasons
     public const string PlaceholderId = "placeholder_id";
     public const string OutOfRange = "out_of_range";
 
-    // Values that only describe: they are left out, and the event is taken.
+    // Descriptive values. They are ignored, and the event is accepted.
     public const string CountryUnknown = "country_unknown";
     public const string EmailInvalid = "email_invalid";
     public const string BirthYearInvalid = "birth_year_invalid";
@@ -45,7 +47,7 @@ internal static class Reasons
     public const string AmountNotPositive = "amount_not_positive";
     public const string AmountTooLarge = "amount_too_large";
 
-    // What an event must carry.
+    // Required fields.
     public const string ProductIdMissing = "product_id_missing";
     public const string OrderIdMissing = "order_id_missing";
     public const string OrderUnknown = "order_unknown";
@@ -70,13 +72,13 @@ internal static class Reasons
     public const string PriceNotPositive = "price_not_positive";
     public const string QuantityNotPositive = "quantity_not_positive";
 
-    /// <summary>What to do about <see cref="PlaceholderId"/>.</summary>
+    /// <summary>The advice returned with <see cref="PlaceholderId"/>.</summary>
     public const string PlaceholderDetail =
-        "names nobody and nothing, as \"undefined\" or an unfilled template; leave the field out where there is no id";
+        "is a placeholder, such as \"undefined\" or an unfilled template; omit the field if there is no id";
 }
 
-/// <summary>Why something was refused, or left out.</summary>
+/// <summary>Why something was rejected or ignored.</summary>
 /// <param name="Reason">One of <see cref="Reasons"/>.</param>
-/// <param name="Path">JSON path inside the event, "$" for the whole.</param>
-/// <param name="Detail">What a person needs to correct it; free of personal data.</param>
+/// <param name="Path">The JSON path within the event, or "$" for the event itself.</param>
+/// <param name="Detail">Details that help to correct it. They contain no personal data.</param>
 internal sealed record Rejection(string Reason, string Path, string? Detail = null);

@@ -1,11 +1,11 @@
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>How an event came in: what the request says about every event in it.</summary>
-/// <param name="Client">The key's client: with the message id it names the event.</param>
-/// <param name="ReceivedAt">Time of receipt, UTC, whole microseconds.</param>
-/// <param name="SentAt">The batch's time of sending, for events that state none.</param>
+/// <summary>The details of a request that apply to every event in it.</summary>
+/// <param name="Client">The key's client. Together with the message id, it identifies the event.</param>
+/// <param name="ReceivedAt">The time of receipt in UTC, truncated to microseconds.</param>
+/// <param name="SentAt">The batch's time of sending, for events without their own.</param>
 /// <param name="TraceParent">W3C trace context of the request; null if it is not sampled.</param>
-/// <param name="Context">The batch's context, which each of its events shares; null if it states none.</param>
+/// <param name="Context">The context shared by the batch's events, or null if there is none.</param>
 internal sealed record Receipt(
     string Client,
     DateTimeOffset ReceivedAt,
@@ -13,12 +13,14 @@ internal sealed record Receipt(
     string? TraceParent = null,
     BatchContext? Context = null)
 {
-    /// <summary>The key is in a page or an app, so anybody may have sent this.</summary>
+    /// <summary>Whether the key is embedded in a page or app, so that anyone may have sent the request.</summary>
     public bool IsPublic { get; init; }
 
-    /// <summary>The browser that the request names, for events that name nobody; null if it names none.</summary>
+    /// <summary>The request's browser id, used for events without any id. Null if there is none.</summary>
     public string? AnonymousId { get; init; }
 
-    /// <summary>What the request says of all its events and is not kept; the verdict of each names it.</summary>
+    /// <summary>
+    /// Request-level fields that are not stored. They are reported as ignored in each event's result.
+    /// </summary>
     public IReadOnlyList<Rejection> LeftOut { get; init; } = [];
 }

@@ -6,8 +6,10 @@ using Ecom.ServiceDefaults.Privacy;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>What may be kept of an event that was refused: itself, with personal values sealed or masked.</summary>
-/// <remarks>A sealed value reads as the clear one would when the event is replayed; a masked one is gone.</remarks>
+/// <summary>Prepares a rejected event for storage by sealing or masking its personal values.</summary>
+/// <remarks>
+/// When the event is replayed, a sealed value gives the same result as the original. A masked value is lost.
+/// </remarks>
 internal static class Redaction
 {
     public const string Mask = "***";
@@ -15,10 +17,13 @@ internal static class Redaction
     private static readonly HashSet<string> _plainNames =
         new(StringComparer.OrdinalIgnoreCase) { "country", "createdAt", "created_at", "purpose", "granted", "at" };
 
-    /// <summary>The event as JSON that holds no clear e-mail, phone, address, card or IP.</summary>
+    /// <summary>
+    /// Returns the event's JSON without plain-text e-mail addresses, phone numbers, postal addresses, cards or IP
+    /// addresses.
+    /// </summary>
     /// <param name="root">The event, or a line of it.</param>
     /// <param name="personal">Seals values.</param>
-    /// <param name="additions">What the request said in the event's place, added where the event lacks it.</param>
+    /// <param name="additions">Values from the request, which are added if the event does not have them.</param>
     public static string Redact(
         JsonElement root, PersonalData personal, params ReadOnlySpan<(string Name, string? Value)> additions)
     {
@@ -83,7 +88,7 @@ internal static class Redaction
         {
             writer.WritePropertyName(property.Name);
 
-            // The parts of an address have names of any kind.
+            // The parts of an address can have any name, so everything nested in it is personal.
             var holdsPersonal = property.Name == "traits" || PersonalValues.IsPersonal(property.Name);
             Write(writer, property.Value, property.Name, inPersonal || holdsPersonal, personal);
         }
@@ -118,7 +123,7 @@ internal static class Redaction
         }
         else
         {
-            // PostgreSQL takes no U+0000 in JSON; a text that holds one is kept without.
+            // PostgreSQL rejects U+0000 in JSON, so it is removed.
             writer.WriteStringValue(text.Replace("\0", "", StringComparison.Ordinal));
         }
     }

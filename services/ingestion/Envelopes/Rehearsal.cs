@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>Reads made-up events without storing them, so that the first real ones find that code compiled.</summary>
+/// <summary>
+/// Reads sample events without storing them, so that the code is compiled before the first real event.
+/// </summary>
 internal static class Rehearsal
 {
     private static readonly string[] _names = ["Product Viewed", "Order Completed", "Payment Attempted"];

@@ -3,7 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.Ingestion.Envelopes;
 
-/// <summary>Numbers as text: "1234.50", and as shops print them if they mean one thing: "1,234.50", "12,5".</summary>
+/// <summary>
+/// Parses numbers in text, both plain ("1234.50") and in unambiguous local formats ("1,234.50", "12,5").
+/// </summary>
 internal static partial class WrittenNumber
 {
     public static bool TryRead(string? text, out decimal number)
@@ -13,7 +15,7 @@ internal static partial class WrittenNumber
             return true;
         }
 
-        // Whether 1,250 is a thousand or a little more than one, nobody can tell.
+        // A form such as 1,250 is rejected, because the comma could be a thousands or a decimal separator.
         var plain = text is null ? null
             : PointLast().IsMatch(text) ? text.Replace(",", "", StringComparison.Ordinal)
             : CommaLast().IsMatch(text) ? text.Replace(".", "", StringComparison.Ordinal).Replace(',', '.')

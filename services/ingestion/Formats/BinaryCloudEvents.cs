@@ -8,7 +8,7 @@ internal static class BinaryCloudEvents
     /// <summary>Whether a request carries one event whose attributes are headers.</summary>
     public static bool IsBinary(HttpRequest request) => request.Headers.ContainsKey("ce-type");
 
-    /// <summary>An event in JSON out of a request in binary mode.</summary>
+    /// <summary>Builds the event's JSON from a request in binary mode.</summary>
     public static ReadOnlyMemory<byte> Gather(HttpRequest request, ReadOnlyMemory<byte> data) => RawJson.Write(to =>
     {
         to.WriteStartObject();

@@ -8,8 +8,8 @@ using Ecom.ServiceDefaults.Cleaning;
 namespace Ecom.Ingestion.Formats;
 
 /// <summary>
-/// CloudEvents 1.0 → events in Segment's format. The data is such an event, or what its properties would be; then the
-/// type names the event.
+/// Translates CloudEvents 1.0 to Segment's format. The data is either a complete Segment event or only its properties,
+/// in which case the type names the event.
 /// </summary>
 internal sealed partial class CloudEvents(EventVocabulary vocabulary)
 {
@@ -18,10 +18,12 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
 
     private const int MostParts = 6;
 
-    // What data may say of the sender, besides what happened.
+    // The data fields that describe the sender rather than the event.
     private static readonly string[] _ofSender = ["userId", "anonymousId", "context", "traits"];
 
-    /// <summary>The event in Segment's format; what is no CloudEvent stays as it is, to be refused.</summary>
+    /// <summary>
+    /// Returns the event in Segment's format. Input that is not a CloudEvent is returned unchanged and rejected later.
+    /// </summary>
     public ReadOnlyMemory<byte> Translate(ReadOnlyMemory<byte> json)
     {
         try
@@ -69,7 +71,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
         });
     }
 
-    // An event in Segment's format, not just its properties, of which one may be called "type" too.
+    // Detects a complete Segment event, as opposed to bare properties, one of which may also be named "type".
     private static bool IsWhole(JsonElement data) => data.FindText("event") is not null || data.FindText("type") switch
     {
         null => false,
@@ -123,7 +125,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
         }
     }
 
-    // A name begins where a part does: "purchase-order.cancelled" is not about a customer's order.
+    // A name must start at the start of a part: "purchase-order.cancelled" is not about a customer's order.
     private string? NameOf(string[] parts) => Enumerable.Range(0, parts.Length)
         .Select(first => string.Join(' ', parts[first..]).ToLowerInvariant() switch
         {
@@ -133,7 +135,7 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
         })
         .FirstOrDefault(vocabulary.Knows);
 
-    // An identify event has no properties: data that names no traits consists of them.
+    // An identify event has no properties, so data without a traits field is used as the traits.
     private static void WriteTraits(Utf8JsonWriter to, JsonElement data)
     {
         if (data.Find("traits").ValueKind != JsonValueKind.Undefined
@@ -166,7 +168,8 @@ internal sealed partial class CloudEvents(EventVocabulary vocabulary)
             : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(whole)));
     }
 
-    // "com.example.order.completed", "shop/OrderCompleted" and "Order Completed" are one name.
+    // Splits words so that "com.example.order.completed", "shop/OrderCompleted" and "Order Completed" give the same
+    // name.
     [GeneratedRegex("[A-Z]?[a-z]+|[A-Z]+(?![a-z])|[0-9]+")]
     private static partial Regex Word();
 

@@ -7,15 +7,17 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Formats;
 
-/// <summary>Requests of Google Analytics 4 (Measurement Protocol) → events in Segment's format.</summary>
+/// <summary>Translates Google Analytics 4 Measurement Protocol requests to events in Segment's format.</summary>
 internal static class GoogleAnalytics
 {
     private const string PageView = "page_view";
     private const long LastMicrosecond = 253_402_300_799_999_999;
 
-    /// <summary>The events of a request.</summary>
+    /// <summary>Translates the events of a request.</summary>
     /// <param name="body">The request.</param>
-    /// <param name="most">Events that are wanted; one more shows that there are more.</param>
+    /// <param name="most">
+    /// The maximum number of events. One more is returned to show that the limit is exceeded.
+    /// </param>
     /// <exception cref="JsonException">The body is not such a request.</exception>
     public static Batch Translate(ReadOnlyMemory<byte> body, int most)
     {
@@ -38,7 +40,7 @@ internal static class GoogleAnalytics
             throw new JsonException("The array \"events\" is missing.");
         }
 
-        // Google gives its events no ids. A request that states its times and comes again is the same one.
+        // Google's events have no ids. A repeated request that has timestamps is recognized by its hash.
         var isTimed = HasTime(root) || (root.Find("events") is var all && all.GetArrayLength() > 0
             && all.EnumerateArray().All(HasTime));
         var request = isTimed ? Convert.ToHexStringLower(SHA256.HashData(body.Span))[..32] : null;
@@ -115,7 +117,7 @@ internal static class GoogleAnalytics
             return;
         }
 
-        // What is not a time is passed on as it is, for the reader to reject.
+        // An invalid time is passed on unchanged for the reader to reject.
         var digits = JsonMarshal.GetRawUtf8Value(microseconds).Trim((byte)'"');
         if (long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var stated)
             && stated <= LastMicrosecond)

@@ -3,13 +3,15 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Formats;
 
-/// <summary>Address, place and device of a request of Google Analytics 4 → the context of its events.</summary>
+/// <summary>
+/// Translates the IP address, location and device of a Google Analytics 4 request to the context of its events.
+/// </summary>
 internal static class GoogleContext
 {
     public const string Ip = "ip_override";
     public const string UserAgent = "user_agent";
 
-    // The city is where the visitor is at the moment: it must not replace that of the customer's address.
+    // The city is the visitor's current location and must not replace the city of the customer's address.
     private static readonly (string Part, string Kept) _location = ("user_location", "country_id");
     private static readonly (string Part, string Kept) _device = ("device", "category");
 
@@ -28,7 +30,7 @@ internal static class GoogleContext
         to.WriteEndObject();
     }
 
-    /// <summary>The parts of a request that say more than an event has room for.</summary>
+    /// <summary>Returns the parts of a request that have no place in an event and are ignored.</summary>
     public static IReadOnlyList<Rejection> NotKept(JsonElement request) =>
     [
         .. from read in new[] { _location, _device }

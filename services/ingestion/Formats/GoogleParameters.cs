@@ -3,10 +3,12 @@ using System.Text.Json;
 
 namespace Ecom.Ingestion.Formats;
 
-/// <summary>Parameters and items of an event of Google Analytics 4 → properties in Segment's format.</summary>
+/// <summary>
+/// Translates the parameters and items of a Google Analytics 4 event to properties in Segment's format.
+/// </summary>
 internal static class GoogleParameters
 {
-    // One of these tells of several products at once; here each has an event of its own.
+    // These events can list several products, and are split into one event per product.
     private static readonly FrozenSet<string> _aboutOneProduct = FrozenSet.Create(
         "view_item", "select_item", "add_to_cart", "remove_from_cart", "add_to_wishlist");
 
@@ -22,7 +24,9 @@ internal static class GoogleParameters
     private static readonly string[] _categories =
         ["item_category", "item_category2", "item_category3", "item_category4", "item_category5"];
 
-    /// <summary>An event about several products becomes one for each.</summary>
+    /// <summary>
+    /// Returns the items that each become an event, or one undefined element if the event is not split.
+    /// </summary>
     public static IEnumerable<JsonElement> ProductsOf(JsonElement one) =>
         one.Find("params").Find("items") is { ValueKind: JsonValueKind.Array } items
         && _aboutOneProduct.Contains(one.FindText("name") ?? "")
@@ -58,7 +62,7 @@ internal static class GoogleParameters
                     to.Copy("order_id", value);
                     break;
                 case "value" when isOrder:
-                    // What the goods cost after discounts, without shipping and tax.
+                    // This is the cost of the goods after discounts, without shipping and tax.
                     to.Copy("subtotal", value);
                     break;
                 case "search_term":
@@ -84,7 +88,7 @@ internal static class GoogleParameters
     {
         if (item.Find("item_id").ValueKind == JsonValueKind.Undefined)
         {
-            // Google asks for one of the two.
+            // Google requires either an item id or an item name.
             to.Copy("product_id", item.Find("item_name"));
         }
 

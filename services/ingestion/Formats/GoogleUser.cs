@@ -2,10 +2,13 @@ using System.Text.Json;
 
 namespace Ecom.Ingestion.Formats;
 
-/// <summary>User properties, user data and consent of Google Analytics 4 → parts of an identify event.</summary>
+/// <summary>
+/// Translates the user properties, user data and consent of Google Analytics 4 to parts of an identify event.
+/// </summary>
 /// <remarks>
-/// What has another form than Google's is passed on as it is, for the reader to name. So are Google's hashes: ours are
-/// keyed hashes of the clear value, and one made of a hash would look like a change of the customer's e-mail address.
+/// Values that are not in Google's format are passed on unchanged for the reader to report. So are Google's hashes:
+/// Ecom hashes the plain value with a key, and hashing a hash would look like a change of the customer's e-mail
+/// address.
 /// </remarks>
 internal static class GoogleUser
 {
@@ -13,7 +16,7 @@ internal static class GoogleUser
     private const string Data = "user_data";
     private const string Consent = "consent";
 
-    /// <summary>Whether a request says anything of its customer or browser.</summary>
+    /// <summary>Returns whether a request has user properties, user data or consent.</summary>
     public static bool IsDescribed(JsonElement request) =>
         request.Find(Properties).IsFilled() || request.Find(Data).IsFilled() || request.Find(Consent).IsFilled();
 
@@ -39,7 +42,8 @@ internal static class GoogleUser
         }
     }
 
-    // Each may be a list. A customer has one of each here, so the others get a name that the reader reports.
+    // Each value may be a list. A customer has only one of each, so further entries get a name that the reader reports
+    // as ignored.
     private static void WriteData(Utf8JsonWriter to, string name, JsonElement value)
     {
         var trait = name switch

@@ -5,7 +5,8 @@ using System.Text.Json;
 namespace Ecom.Ingestion.Formats;
 
 /// <summary>
-/// Makes events of parts of others. Values are passed on as they came: invalid text is for the reader to find.
+/// Builds event JSON from parts of other JSON. Values are copied as raw bytes, and the event reader reports invalid
+/// text.
 /// </summary>
 internal static class RawJson
 {
@@ -22,19 +23,19 @@ internal static class RawJson
         return buffer.WrittenMemory;
     }
 
-    /// <summary>The value under a name; undefined if there is none, or no object.</summary>
+    /// <summary>Returns a field's value, or undefined if it is absent or the parent is not an object.</summary>
     public static JsonElement Find(this JsonElement parent, string name) =>
         parent.ValueKind == JsonValueKind.Object && parent.TryGetProperty(name, out var value) ? value : default;
 
-    /// <summary>The value under a name, to be written into each of many events.</summary>
-    /// <exception cref="JsonException">It is too long for that.</exception>
+    /// <summary>Returns a field's value that will be copied into many events.</summary>
+    /// <exception cref="JsonException">The value is too long to be copied into each event.</exception>
     public static JsonElement Shared(this JsonElement parent, string name) =>
         parent.Find(name) is var value && value.ValueKind != JsonValueKind.Undefined
         && JsonMarshal.GetRawUtf8Value(value).Length > LongestShared
             ? throw new JsonException($"\"{name}\" is longer than {LongestShared} bytes.")
             : value;
 
-    /// <summary>The value if it says anything, else the other one.</summary>
+    /// <summary>Returns the value unless it is empty, and otherwise the other value.</summary>
     public static JsonElement Or(this JsonElement value, JsonElement other) => value.IsFilled() ? value : other;
 
     /// <summary>False if it is absent, null or empty. PHP writes an empty object as [].</summary>
@@ -47,7 +48,7 @@ internal static class RawJson
         _ => true,
     };
 
-    /// <summary>A text under a name; null if it is none that can be read.</summary>
+    /// <summary>Returns a field as text, or null if it is not a readable string or number.</summary>
     public static string? FindText(this JsonElement parent, string name)
     {
         var value = parent.Find(name);
@@ -66,7 +67,9 @@ internal static class RawJson
         }
     }
 
-    /// <summary>Names and values of an object, without names that are not valid text; else nothing.</summary>
+    /// <summary>
+    /// Enumerates an object's fields, skipping names that are not valid text. Other values have no fields.
+    /// </summary>
     public static IEnumerable<(string Name, JsonElement Value)> Entries(this JsonElement parent)
     {
         if (parent.ValueKind != JsonValueKind.Object)

@@ -3,7 +3,7 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Ingestion.Jobs;
 
-/// <summary>Tells the other services about the consents that a migration marked as unpublished.</summary>
+/// <summary>Publishes the consents that a migration marked as unpublished.</summary>
 internal sealed class ConsentRepairJob(
     ConsentStore consents, TimeProvider clock, Leases leases, ILogger<ConsentRepairJob> logger)
     : LeasedJob("consent-repair", TimeSpan.FromMinutes(1), leases, logger)

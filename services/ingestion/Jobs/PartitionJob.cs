@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Ingestion.Jobs;
 
-/// <summary>Makes the raw log's partitions of the next days, so that midnight finds its own ready.</summary>
+/// <summary>Creates the raw log's partitions for the next days, so that each exists before midnight.</summary>
 internal sealed class PartitionJob(
     EventPartitions partitions,
     IOptions<IngestionOptions> options,

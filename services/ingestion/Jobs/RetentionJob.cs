@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Ingestion.Jobs;
 
-/// <summary>Takes out what has come of age, by the options <c>Keep…Days</c>.</summary>
+/// <summary>Deletes data that is older than the <c>Keep…Days</c> settings allow.</summary>
 internal sealed partial class RetentionJob(
     LogRetention retention,
     IOptions<IngestionOptions> options,
@@ -15,8 +15,8 @@ internal sealed partial class RetentionJob(
 {
     private const int HoursBetweenTables = 2;
 
-    /// <summary>Prunes rejections, then days of the log, then the tables of keys that are named.</summary>
-    /// <remarks>Rejections go before the day that a replay of them would be written into.</remarks>
+    /// <summary>Prunes rejections, then log partitions, then the given key tables.</summary>
+    /// <remarks>Rejections are deleted before the log partition that their replay would be written to.</remarks>
     public async Task PruneAsync(IEnumerable<string> keys, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
@@ -36,7 +36,7 @@ internal sealed partial class RetentionJob(
         LogPruned(rejections, days.Count, pruned);
     }
 
-    // Each table of keys has its hour of the day: it is walked through once a day, and not all of them at once.
+    // Each key table is scanned once a day at its own hour, so that they are not all scanned together.
     protected override Task RunAsync(CancellationToken cancellation)
     {
         string[] tables = [.. LogRetention.MessageKeys, .. LogRetention.OrderKeys];

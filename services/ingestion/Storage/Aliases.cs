@@ -5,14 +5,16 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>Takes aliases of browsers, whose history a customer can have, but not of other customers.</summary>
+/// <summary>
+/// Accepts an alias that links a browser to a customer, but rejects one that would merge two customers.
+/// </summary>
 internal static class Aliases
 {
-    /// <summary>The same events; an alias is refused if its previous id is a customer's.</summary>
+    /// <summary>Returns the events, with each alias rejected whose previous id belongs to a customer.</summary>
     public static async Task<IReadOnlyList<ReadEvent>> CheckAsync(
         NpgsqlConnection connection, IReadOnlyList<ReadEvent> events, CancellationToken cancellation)
     {
-        // The offsets keep PostgreSQL from reading a whole table into a hash.
+        // The offsets prevent PostgreSQL from hashing an entire table.
         const string Sql = """
             select id from unnest(@ids) as previous (id)
             where exists (select from customers where customer_id = id offset 0)
@@ -36,7 +38,8 @@ internal static class Aliases
 
     private static bool IsAlias(ReadEvent read) => read is { IsAlias: true, AnonymousId: not null, Rejection: null };
 
-    // What the statement above finds of it once it is written: the answer does not depend on what is written together.
+    // Mirrors the query above for events in the same batch, so that the result does not depend on how events are
+    // batched.
     private static bool ShowsCustomer(ReadEvent read) =>
         read is { Rejection: null, CustomerId: not null }
         && (read.AnonymousId is not null || read.Message is CustomerIdentified or OrderPlaced);

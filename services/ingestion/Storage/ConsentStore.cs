@@ -10,11 +10,13 @@ using ConsentKey = (string CustomerId, string Purpose);
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>Decides which grant or withdrawal counts for each customer and purpose: table consents.</summary>
+/// <summary>
+/// Stores the effective grant or withdrawal for each customer and purpose in the table <c>consents</c>.
+/// </summary>
 internal sealed class ConsentStore(
     NpgsqlDataSource database, Outbox outbox, ErasedIds erased, EventPartitions partitions)
 {
-    // Replicas take turns, so that each decides on what the others wrote.
+    // The lock serializes replicas, so that each sees what the others wrote.
     private const string TakeLock = "select pg_advisory_xact_lock(hashtext('consents ' || current_schema()))";
     private const string Columns = "customer_id, purpose, granted, at, source, coalesce(earliest_at, at) as bound";
 
@@ -72,7 +74,7 @@ internal sealed class ConsentStore(
     public Task<bool> HasUnpublishedAsync(CancellationToken cancellation) => database.ExecuteScalarAsync<bool>(
         "select exists (select from consents where unpublished)", null, cancellation);
 
-    /// <summary>Logs and publishes some of the consents that are marked as unpublished.</summary>
+    /// <summary>Logs and publishes one batch of the consents that are marked as unpublished.</summary>
     public async Task PublishBatchAsync(DateTimeOffset now, CancellationToken cancellation)
     {
         const string Sql = $"""

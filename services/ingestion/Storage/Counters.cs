@@ -8,7 +8,7 @@ using Npgsql;
 namespace Ecom.Ingestion.Storage;
 
 /// <summary>
-/// Exact counts of what was ever received: table counters, written in the transaction that they count.
+/// Maintains exact counts of everything received in the table <c>counters</c>, in the same transaction as the events.
 /// </summary>
 internal sealed class Counters(NpgsqlDataSource database, IOptions<IngestionOptions> options)
 {
@@ -20,18 +20,18 @@ internal sealed class Counters(NpgsqlDataSource database, IOptions<IngestionOpti
     public const string LinesDuplicate = "lines_duplicate";
     public const string LinesRejected = "lines_rejected";
 
-    /// <summary>The name that counts for all that came when there were too many.</summary>
+    /// <summary>The label for custom events whose names arrived after the limit on names was reached.</summary>
     public const string OtherEvents = "(others)";
 
     private const int Slots = 16;
 
-    // Any number serves: replicas that meet on a slot only wait for each other's commit.
+    // Any slot works. Replicas that pick the same one only wait for each other's commit.
     private readonly short _slot = (short)RandomNumberGenerator.GetInt32(Slots);
 
-    // A name that is counted once is counted for ever.
+    // Once a name has its own counter, it keeps it permanently.
     private volatile HashSet<string> _names = [];
 
-    /// <summary>Adds a group's verdicts in the open transaction.</summary>
+    /// <summary>Counts the results of a batch in the open transaction.</summary>
     public async Task AddAsync(
         NpgsqlConnection connection,
         IReadOnlyList<ReadEvent> events,
@@ -80,7 +80,7 @@ internal sealed class Counters(NpgsqlDataSource database, IOptions<IngestionOpti
         return rows.ToDictionary(row => (row.Name, row.Label), row => row.Value);
     }
 
-    // Names with something in them that changes, such as an order's number, would else grow without end.
+    // The names are limited, because names with a variable part, such as an order number, would grow without bound.
     private async Task<IReadOnlySet<string>> NamesAsync(
         NpgsqlConnection connection, IReadOnlyCollection<string> names, CancellationToken cancellation)
     {

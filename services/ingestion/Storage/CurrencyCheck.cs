@@ -6,8 +6,9 @@ using Npgsql;
 namespace Ecom.Ingestion.Storage;
 
 /// <summary>
-/// Warns when the base currency differs from that of most amounts just before the start, for example because a variable
-/// is missing. The service still starts: rejected events can be replayed, but those never received are lost.
+/// Warns when the base currency differs from that of most recent amounts at startup, for example because a variable is
+/// missing. The service still starts, because rejected events can be replayed while events that were never received are
+/// lost.
 /// </summary>
 internal sealed class CurrencyCheck(NpgsqlDataSource database, Shop shop) : IHostedService, IHealthCheck
 {
@@ -15,7 +16,7 @@ internal sealed class CurrencyCheck(NpgsqlDataSource database, Shop shop) : IHos
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        // The inner limit keeps a log without amounts from being read whole.
+        // The inner limit avoids a full scan of a log that has no amounts.
         const string Sql = """
             select mode() within group (order by substring(body from '"baseCurrency":"([A-Z]{3})"'))
             from (

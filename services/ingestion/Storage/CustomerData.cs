@@ -8,7 +8,7 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>Everything that this service holds about one customer: to give it out, and to forget it.</summary>
+/// <summary>Exports and erases everything that this service stores about a customer.</summary>
 /// <remarks>On a shared browser, only the anonymous events within the customer's periods are theirs.</remarks>
 internal sealed class CustomerData(
     NpgsqlDataSource database, Outbox outbox, ErasedIds erased, SharedBrowsers sharedBrowsers, TimeProvider clock)
@@ -33,7 +33,7 @@ internal sealed class CustomerData(
                 else browser_owner(anonymous_id, occurred_at) end)
         """;
 
-    /// <summary>All there is; null if there is nothing.</summary>
+    /// <summary>Returns all data about the customer, or null if there is none.</summary>
     public async Task<CustomerExport?> ExportAsync(string customerId, CancellationToken cancellation)
     {
         const string Events = $"""
@@ -64,7 +64,9 @@ internal sealed class CustomerData(
             : new CustomerExport(customerId, master, consents, browsers, events);
     }
 
-    /// <summary>Deletes, remembers the hashed ids, and tells every other service, all in one transaction.</summary>
+    /// <summary>
+    /// Deletes the customer's data, records the hashed ids and notifies the other services, all in one transaction.
+    /// </summary>
     public async Task<Erasure> EraseAsync(string customerId, CancellationToken cancellation)
     {
         const string WithOthers = """
@@ -127,7 +129,7 @@ internal sealed class CustomerData(
         return new Erasure(message.EventId, at, events.Count, rejections.Count, exclusive.Length);
     }
 
-    // Afterwards, all sign-ins of the shared ones are recorded.
+    // Also ensures that all sign-ins on the shared browsers are recorded.
     private async Task<(string[] All, string[] Shared)> FindBrowsersAsync(
         NpgsqlConnection connection, string customerId, CancellationToken cancellation)
     {
@@ -162,15 +164,15 @@ internal sealed class CustomerData(
     }
 }
 
-/// <summary>What was erased.</summary>
-/// <param name="EventId">Id of the CustomerErased message that tells the other services.</param>
-/// <param name="RequestedAt">When, UTC.</param>
-/// <param name="Events">Rows deleted from the raw log.</param>
-/// <param name="Rejections">Rejected events and lines deleted.</param>
-/// <param name="Browsers">Browsers that belonged to the customer alone.</param>
+/// <summary>The result of an erasure.</summary>
+/// <param name="EventId">The id of the CustomerErased message that notifies the other services.</param>
+/// <param name="RequestedAt">When the erasure was requested, in UTC.</param>
+/// <param name="Events">The number of events deleted from the raw log.</param>
+/// <param name="Rejections">The number of rejected events and lines deleted.</param>
+/// <param name="Browsers">The number of browsers that belonged only to the customer.</param>
 internal sealed record Erasure(Guid EventId, DateTimeOffset RequestedAt, int Events, int Rejections, int Browsers);
 
-/// <summary>Everything held about a customer.</summary>
+/// <summary>All stored data about a customer.</summary>
 internal sealed record CustomerExport(
     string CustomerId,
     ExportedCustomer? Customer,
@@ -193,7 +195,7 @@ internal sealed record ExportedEvent
     public required string Body { get; init; }
 }
 
-/// <summary>The customer's master data; what is hashed says nothing to a person and is left out.</summary>
+/// <summary>The customer's master data. Hashed values are omitted because they mean nothing to a reader.</summary>
 internal sealed record ExportedCustomer
 {
     public required string? Country { get; init; }
@@ -210,7 +212,7 @@ internal sealed record ExportedCustomer
     [JsonIgnore]
     public string TraitsJson { get; init; } = "{}";
 
-    /// <summary>The shop's own traits by name.</summary>
+    /// <summary>The shop's custom traits by name.</summary>
     public IReadOnlyDictionary<string, string> Traits =>
         JsonSerializer.Deserialize<Dictionary<string, string>>(TraitsJson)!;
 

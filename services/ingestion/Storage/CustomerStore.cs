@@ -6,10 +6,12 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>Who is who: tables identities (anonymous → known) and customers.</summary>
+/// <summary>
+/// Stores customers and their links to browsers in the tables <c>customers</c> and <c>identities</c>.
+/// </summary>
 internal static class CustomerStore
 {
-    // What is said of a customer replaces what was; region and city only together.
+    // Provided values replace the stored ones. Region and city are only replaced together.
     private const string Upsert = """
         insert into customers as c
             (customer_id, country, region, city, birth_year, gender, traits, email_hash, email_domain, phone_hash,
@@ -70,7 +72,7 @@ internal static class CustomerStore
     }
 
     /// <summary>
-    /// Writes what identify events say, in the open transaction; what they leave out stays as it was.
+    /// Writes the traits of identify events in the open transaction. Traits that they omit stay unchanged.
     /// </summary>
     public static async Task WriteAsync(
         NpgsqlConnection connection, IEnumerable<ReadEvent> identified, CancellationToken cancellation)

@@ -4,13 +4,11 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>
-/// What was received once and is not received again: tables message_keys, order_keys, payment_keys and
-/// business_keys.
-/// </summary>
+/// <summary>Deduplicates events using the tables message_keys, order_keys, payment_keys and business_keys.</summary>
 internal static class EventKeys
 {
-    // Claims message ids, then the business ids of new messages; gives the events of which one was taken.
+    // Claims message ids, then the business ids of new messages. Returns the events with a key that was already
+    // claimed.
     private const string ClaimAll = """
         with incoming as (
             select * from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds)
@@ -51,10 +49,8 @@ internal static class EventKeys
             union all select event_id from others)
         """;
 
-    /// <summary>
-    /// Claims the keys of events, each event's keys different from all others', in the open transaction.
-    /// </summary>
-    /// <returns>For each event that was received before, the id of the first one.</returns>
+    /// <summary>Claims the events' keys in the open transaction. No two of the events may share a key.</summary>
+    /// <returns>The id of the original event for each duplicate.</returns>
     public static async Task<IReadOnlyDictionary<Guid, Guid>> ClaimAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
     {
@@ -71,7 +67,7 @@ internal static class EventKeys
             : await FindFirstAsync(connection, [.. events.Where(e => known.Contains(e.EventId))], cancellation);
     }
 
-    // Most groups hold behaviour alone: a plain statement costs half.
+    // Most batches contain only interactions, for which a simpler statement costs half as much.
     private static async Task<HashSet<Guid>> ClaimMessagesAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
     {
@@ -97,7 +93,7 @@ internal static class EventKeys
         return known;
     }
 
-    // Subqueries, since as joins they would read all keys until there are a million.
+    // These are subqueries because joins would scan all keys until there are a million of them.
     private static async Task<IReadOnlyDictionary<Guid, Guid>> FindFirstAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
     {

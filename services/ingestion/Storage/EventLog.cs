@@ -10,10 +10,10 @@ using NpgsqlTypes;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>Writes the raw log: table events.</summary>
+/// <summary>Appends to the raw log in the table <c>events</c>.</summary>
 internal static class EventLog
 {
-    /// <summary>Copies rows in the open transaction, in this order.</summary>
+    /// <summary>Bulk-copies rows in the given order, in the open transaction.</summary>
     public static async Task AppendAsync(
         NpgsqlConnection connection, IReadOnlyCollection<LogEntry> entries, CancellationToken cancellation)
     {
@@ -88,9 +88,11 @@ internal static class EventLog
 
 /// <summary>A row of the raw log.</summary>
 /// <param name="Read">The accepted event.</param>
-/// <param name="Message">Its message: an interaction, or a contract of its own.</param>
+/// <param name="Message">The event's message: an interaction or a complete contract message.</param>
 /// <param name="BusMessageId">Id of the bus message that carries it.</param>
-/// <param name="Link">A second message, if the event shows a link that was not known; its id is its event id.</param>
+/// <param name="Link">
+/// A second message if the event reveals a new link between browser and customer. Its message id is its event id.
+/// </param>
 internal sealed record LogEntry(ReadEvent Read, object Message, Guid BusMessageId, CustomerIdentified? Link)
 {
     /// <summary>The message as UTF-8 JSON.</summary>

@@ -5,12 +5,12 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>The raw log's partitions, one a day of receipt (UTC).</summary>
+/// <summary>Manages the raw log's partitions, one per day of receipt (UTC).</summary>
 internal sealed class EventPartitions(NpgsqlDataSource database)
 {
     private readonly ConcurrentDictionary<DateOnly, bool> _known = new();
 
-    /// <summary>Makes sure that the day's partition exists; costs nothing once it is known to.</summary>
+    /// <summary>Ensures that the day's partition exists. The result is cached.</summary>
     public async Task EnsureAsync(DateOnly day, CancellationToken cancellation)
     {
         if (_known.ContainsKey(day))
@@ -21,8 +21,8 @@ internal sealed class EventPartitions(NpgsqlDataSource database)
         var name = day.ToString("yyyyMMdd", CultureInfo.InvariantCulture);
         await Partitions.AddAsync(database, "events", name, day, day.AddDays(1), cancellation);
 
-        // Nothing looks for bodies, and comparing thousands of them for statistics costs PostgreSQL more than the
-        // statistics of the rest.
+        // No query filters by body, and collecting statistics on bodies costs PostgreSQL more than on all other
+        // columns.
         await database.ExecuteAsync(
             $"alter table events_{name} alter column body set statistics 0, alter column link_body set statistics 0",
             null,

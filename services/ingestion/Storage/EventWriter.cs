@@ -9,8 +9,8 @@ using Npgsql;
 namespace Ecom.Ingestion.Storage;
 
 /// <summary>
-/// One writer for all requests of this process (group commit): while a transaction commits, the next requests gather;
-/// they are written together as soon as it is done. A request is answered only after its commit.
+/// Writes the events of all requests in this process with group commit. Requests that arrive during a transaction are
+/// written together as soon as it ends. A request gets its response only after its commit.
 /// </summary>
 internal sealed partial class EventWriter : BackgroundService
 {
@@ -31,8 +31,8 @@ internal sealed partial class EventWriter : BackgroundService
     }
 
     /// <summary>Writes events, together with other requests' events.</summary>
-    /// <returns>A verdict for each event, in order; null if too many requests wait already.</returns>
-    /// <exception cref="NpgsqlException">Nothing of the request was written.</exception>
+    /// <returns>The outcome of each event in order, or null if too many requests are already queued.</returns>
+    /// <exception cref="NpgsqlException">None of the request's events were written.</exception>
     public async Task<IReadOnlyList<Verdict>?> WriteAsync(
         IReadOnlyList<ReadEvent> events, CancellationToken cancellation)
     {
@@ -49,7 +49,7 @@ internal sealed partial class EventWriter : BackgroundService
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
-        // Waiting requests are still written; later ones are refused, as if too many waited.
+        // Queued requests are still written. Later ones are rejected as if the queue were full.
         _waiting.Writer.TryComplete();
         if (ExecuteTask is { } running)
         {
@@ -87,7 +87,7 @@ internal sealed partial class EventWriter : BackgroundService
         }
         catch (PostgresException error) when (group.Count > 1 && PostgresFault.Describe(error) is null)
         {
-            // Something in the group cannot be written; alone, it fails only the request that it belongs to.
+            // Something in the batch cannot be written. Writing each request separately fails only the one at fault.
             span.Fail(error);
             LogWrittenApart(error, group.Count);
             foreach (var submission in group)
@@ -119,7 +119,8 @@ internal sealed partial class EventWriter : BackgroundService
         }
     }
 
-    // Deadlocks and lost serialisation between replicas pass at once; a database that is away fails the request.
+    // Deadlocks and serialization failures between replicas are retried immediately. An unavailable database fails the
+    // request.
     private async Task<IReadOnlyList<Verdict>> WriteWithRetryAsync(IReadOnlyList<ReadEvent> events)
     {
         for (var attempt = 1; ; attempt++)

@@ -10,8 +10,8 @@ using Npgsql;
 namespace Ecom.Ingestion.Storage;
 
 /// <summary>
-/// Writes the events of several requests in one transaction: keys, raw log, outbox, masters, rejections and counts.
-/// When it returns, everything is on disk; when it throws, nothing is.
+/// Writes the events of several requests in one transaction: keys, raw log, outbox, master data, rejections and counts.
+/// If it returns, everything is durable. If it throws, nothing is.
 /// </summary>
 internal sealed class GroupTransaction(
     NpgsqlDataSource database,
@@ -24,7 +24,7 @@ internal sealed class GroupTransaction(
 {
     private const int LargestMessage = 100;
 
-    /// <returns>A verdict for each event, in order.</returns>
+    /// <returns>The outcome of each event, in order.</returns>
     public async Task<IReadOnlyList<Verdict>> WriteAsync(
         IReadOnlyList<ReadEvent> received, CancellationToken cancellation)
     {
@@ -82,7 +82,8 @@ internal sealed class GroupTransaction(
         }
     }
 
-    // For each event the index of the first one in the group with the same key: the event itself, unless it repeats.
+    // Returns, for each event, the index of the first event in the batch with the same key. That is the event itself
+    // unless it is a duplicate.
     private static int[] FindLeaders(IReadOnlyList<ReadEvent> events, Verdict?[] verdicts)
     {
         var seen = new Dictionary<(string Kind, string Client, string Id), int>(events.Count);
@@ -132,7 +133,7 @@ internal sealed class GroupTransaction(
         }
     }
 
-    // A product that a group changes twice is written in two rounds, so that each change has its version.
+    // A product that changes twice in a batch is written in two rounds, so that each change gets its own version.
     private async Task<IReadOnlyDictionary<Guid, ProductChanged>> WriteProductsAsync(
         NpgsqlConnection connection,
         IReadOnlyList<ReadEvent> events,
@@ -158,7 +159,7 @@ internal sealed class GroupTransaction(
                 if (change is null)
                 {
                     verdicts[i] = new Verdict(VerdictStatus.Rejected, events[i].EventId, new Rejection(
-                        Reasons.NameMissing, "$.name", "the product is not known yet: send all of it"));
+                        Reasons.NameMissing, "$.name", "the product is not known yet: send all its fields"));
                 }
                 else if (versions[change.ProductId] is var version && version.EventId == change.EventId)
                 {
@@ -177,7 +178,7 @@ internal sealed class GroupTransaction(
         return written;
     }
 
-    // The events whose link is published: the first of each new link, and all on shared browsers.
+    // Returns the events whose link is published: the first for each new link, and all on shared browsers.
     private static async Task<IReadOnlySet<Guid>> WriteCustomersAsync(
         NpgsqlConnection connection, ReadEvent[] accepted, CancellationToken cancellation)
     {
@@ -204,7 +205,7 @@ internal sealed class GroupTransaction(
         return published.Select(e => e.EventId).ToHashSet();
     }
 
-    // What shares a message first, so that the rows of one lie together in the log.
+    // Events that share a bus message come first, so that each message's rows are adjacent in the log.
     private static (List<LogEntry> Entries, List<OutboxMessage> Messages) Compose(
         ReadEvent[] accepted, IReadOnlyDictionary<Guid, ProductChanged> products, IReadOnlySet<Guid> linked)
     {
@@ -254,7 +255,7 @@ internal sealed class GroupTransaction(
         var rejections = new List<NewRejection>();
         foreach (var (read, verdict) in events.Zip(verdicts))
         {
-            // What an erased customer sends is counted and not kept.
+            // Events of an erased customer are counted but not stored.
             if (verdict.Status == VerdictStatus.Duplicate || verdict.Rejection?.Reason == Reasons.Erased)
             {
                 continue;

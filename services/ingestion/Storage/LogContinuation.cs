@@ -3,23 +3,23 @@ using Npgsql;
 namespace Ecom.Ingestion.Storage;
 
 /// <summary>
-/// Lets a log that was restored into another PostgreSQL go on behind its newest entry: what it holds can be read at
-/// once, and what comes is behind every cursor that a reader has.
+/// Lets a log that was restored into another PostgreSQL server continue after its newest entry. Existing entries are
+/// readable immediately, and new ones sort after every reader's cursor.
 /// </summary>
 /// <remarks>
-/// Entries are in the order of their transactions, and another installation counts these from the start again. Its
-/// count is corrected by the function <c>log_transaction</c>. Runs before the service writes. Readers may have
-/// gone beyond what the log holds, so the count goes on at the microseconds since 1970: no server counts faster.
+/// Entries are ordered by transaction id, which restarts on another server. The function <c>log_transaction</c> adds an
+/// offset, which is corrected here before the service writes. Readers may be ahead of the restored log, so ids continue
+/// from the microseconds since 1970, which no server's counter can outpace.
 /// </remarks>
 internal sealed partial class LogContinuation(NpgsqlDataSource database, ILogger<LogContinuation> logger)
     : IHostedService
 {
-    // Entries that can be seen are of transactions that are over: the server must have counted past them.
+    // Visible entries belong to finished transactions, so the server's counter must already be past them.
     private const string Ahead = "transaction_id >= log_transaction(pg_snapshot_xmax(pg_current_snapshot()))";
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        // The lock keeps replicas from writing meanwhile, and the first of them corrects the count.
+        // The lock blocks writes from other replicas, and the first replica to get it corrects the offset.
         const string Correct = $"""
             do $do$
             declare
@@ -52,6 +52,6 @@ internal sealed partial class LogContinuation(NpgsqlDataSource database, ILogger
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "The log comes from another PostgreSQL: new events go on behind its newest one")]
+        Message = "The log was restored from another PostgreSQL: continuing after its newest event")]
     private partial void LogCorrected();
 }

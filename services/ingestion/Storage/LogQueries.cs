@@ -6,9 +6,9 @@ namespace Ecom.Ingestion.Storage;
 
 /// <summary>Runs statements that find rows of the raw log by an index.</summary>
 /// <remarks>
-/// The log has a partition a day. Planning a statement for a year of them takes much longer than running it, so
-/// each is planned once. Such a plan must follow the order of the index even if the log was empty when it was made, and
-/// its high estimates must not make the server compile it.
+/// The log has one partition per day. Planning a statement over a year of partitions takes much longer than running it,
+/// so each is planned once. The plan must follow the index order even if the log was empty at planning time, and its
+/// high cost estimates must not trigger JIT compilation.
 /// </remarks>
 internal static class LogQueries
 {

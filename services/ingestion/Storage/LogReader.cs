@@ -5,19 +5,21 @@ namespace Ecom.Ingestion.Storage;
 
 /// <summary>Reads the raw log in an order that concurrent writers cannot disturb.</summary>
 /// <remarks>
-/// A transaction may commit after one that began later, so positions alone have gaps that fill up behind a reader.
-/// Transaction ids below the oldest one that still runs are all over: rows are read up to there, ordered by
-/// (transaction, position), and nothing can appear behind the cursor.
+/// Transactions can commit out of order, so positions alone have gaps that fill in after a reader has passed. All
+/// transactions older than the oldest running one have finished. Rows are read only up to that point, ordered by
+/// (transaction, position), so no row can later appear before the cursor.
 /// </remarks>
 internal sealed class LogReader(NpgsqlDataSource database)
 {
     private const string After = "(transaction_id, position) > (@TransactionId::text::xid8, @Position)";
 
-    // By the column, not by the number of the same name that is answered: only the column has an index.
+    // Orders by the table's column, which is indexed, and not by the output column of the same name.
     private const string InOrder = "order by events.transaction_id, events.position";
 
-    /// <summary>Rows after a cursor, at most <paramref name="limit"/>.</summary>
-    /// <remarks>What a filter leaves out comes without a body, so a page reads no more than its limit.</remarks>
+    /// <summary>Reads up to <paramref name="limit"/> rows after a cursor.</summary>
+    /// <remarks>
+    /// Rows that the filter excludes are returned without a body, so a page never scans more rows than its limit.
+    /// </remarks>
     public async Task<List<LogRow>> ReadAsync(
         LogCursor after, int limit, CancellationToken cancellation, LogFilter? filter = null)
     {
@@ -41,7 +43,7 @@ internal sealed class LogReader(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// Whether committed rows lie behind a cursor, also those that an older transaction still holds back.
+    /// Returns whether committed rows exist after a cursor, including those that an older transaction still holds back.
     /// </summary>
     public async Task<bool> HasMoreAsync(LogCursor after, CancellationToken cancellation)
     {
@@ -53,12 +55,12 @@ internal sealed class LogReader(NpgsqlDataSource database)
     }
 }
 
-/// <summary>What a reader of the log does not want.</summary>
-/// <param name="Without">Kinds that are left out of customers' events.</param>
-/// <param name="WithoutAnonymous">Kinds that are left out of all other events.</param>
+/// <summary>The event kinds to exclude from a read of the log.</summary>
+/// <param name="Without">The kinds to exclude for events with a customer.</param>
+/// <param name="WithoutAnonymous">The kinds to exclude for anonymous events.</param>
 internal sealed record LogFilter(string[] Without, string[] WithoutAnonymous);
 
-/// <summary>A row of the raw log as it is given out again.</summary>
+/// <summary>A row read from the raw log.</summary>
 internal sealed record LogRow
 {
     public required long TransactionId { get; init; }
@@ -71,7 +73,7 @@ internal sealed record LogRow
 
     public required Guid BusMessageId { get; init; }
 
-    /// <summary>The contract message as JSON, or one interaction of it; null if it is left out.</summary>
+    /// <summary>The contract message, or one of its interactions, as JSON. Null if the filter excludes it.</summary>
     public required string? Body { get; init; }
 
     public required Guid? LinkMessageId { get; init; }
@@ -79,10 +81,10 @@ internal sealed record LogRow
     public required string? LinkBody { get; init; }
 }
 
-/// <summary>A place in the log, after a row.</summary>
+/// <summary>A position in the log, just after a row.</summary>
 internal readonly record struct LogCursor(long TransactionId, long Position)
 {
-    /// <summary>Reads "transaction-position"; null text is the beginning, other text is not a cursor.</summary>
+    /// <summary>Parses "transaction-position". Null or empty text means the start of the log.</summary>
     public static bool TryParse(string? text, out LogCursor cursor)
     {
         cursor = default;

@@ -5,21 +5,21 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>Takes out what has come of age: days of the raw log, deduplication keys, rejections.</summary>
+/// <summary>Deletes expired log partitions, deduplication keys and rejections.</summary>
 internal sealed class LogRetention(NpgsqlDataSource database)
 {
     private const int PagesAtOnce = 256;
     private const int RowsAtOnce = 1_000;
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Tables whose keys are kept for message ids.</summary>
+    /// <summary>The tables that hold message ids.</summary>
     public static IReadOnlyList<string> MessageKeys { get; } =
         [.. Enumerable.Range(0, 8).Select(remainder => $"message_keys_{remainder}")];
 
-    /// <summary>Tables whose keys are kept as long as the log.</summary>
+    /// <summary>The tables whose keys are retained as long as the log.</summary>
     public static IReadOnlyList<string> OrderKeys { get; } = ["order_keys", "payment_keys", "business_keys"];
 
-    /// <summary>Drops the days of the raw log before the first one that is kept.</summary>
+    /// <summary>Drops the raw log's partitions before the given day.</summary>
     public Task<IReadOnlyList<string>> DropDaysAsync(DateOnly firstKept, CancellationToken cancellation) =>
         Partitions.DropAsync(
             database,
@@ -29,11 +29,12 @@ internal sealed class LogRetention(NpgsqlDataSource database)
             cancellation);
 
     /// <summary>
-    /// Deletes the keys of events that were received before an instant: an event's id begins with it (UUID version 7).
+    /// Deletes the keys of events received before an instant, using the timestamp at the start of each event id (UUID
+    /// version 7).
     /// </summary>
     /// <remarks>
-    /// An index by id would cost each event that is written; instead a table is walked through once, some pages a
-    /// transaction, which locks no more than the rows that go.
+    /// An index on the id would slow down every write. The table is scanned instead, a few pages per transaction, which
+    /// locks only the deleted rows.
     /// </remarks>
     public async Task<long> PruneKeysAsync(string table, DateTimeOffset before, CancellationToken cancellation)
     {
@@ -60,7 +61,8 @@ internal sealed class LogRetention(NpgsqlDataSource database)
     /// <summary>Deletes rejections that were received before an instant, the oldest first.</summary>
     public async Task<long> PruneRejectionsAsync(DateTimeOffset before, CancellationToken cancellation)
     {
-        // Only the head of the table is looked at: behind it nothing is older, but for replayed ones, which wait.
+        // Only the head of the table is examined. Later rows are newer, except for replayed ones, which are deleted
+        // when they reach the head.
         const string Sql = """
             delete from rejections
             where position = any(array(
@@ -82,7 +84,7 @@ internal sealed class LogRetention(NpgsqlDataSource database)
         return pruned;
     }
 
-    /// <summary>Not larger than the id of any event received at this instant, larger than all before.</summary>
+    /// <summary>Returns the smallest possible id of an event received at this instant.</summary>
     public static Guid SmallestId(DateTimeOffset at)
     {
         const int BitsBehindTime = 16;

@@ -4,12 +4,13 @@ using System.Text;
 namespace Ecom.Ingestion.Storage;
 
 /// <summary>
-/// The message of many events from the JSON of each, which the raw log needs anyway: written once, not twice.
+/// Builds a multi-event message from the JSON of each event, which the raw log already needs, to avoid serializing
+/// twice.
 /// </summary>
 internal static class ManyEventsJson
 {
-    /// <summary>The JSON of a message whose only property is a list.</summary>
-    /// <param name="property">Its name, in plain letters.</param>
+    /// <summary>Writes the JSON of a message whose only property is a list.</summary>
+    /// <param name="property">The property's name, which must not need escaping.</param>
     /// <param name="events">The JSON of each event, in order.</param>
     public static byte[] Write(string property, IEnumerable<byte[]> events)
     {

@@ -9,11 +9,13 @@ using Npgsql;
 namespace Ecom.Ingestion.Storage;
 
 /// <summary>
-/// The catalogue master: table products. A product's version grows with each change and with nothing else.
+/// Stores the master catalogue in the table <c>products</c>. A product's version increases only when the product
+/// changes.
 /// </summary>
 internal static class ProductStore
 {
-    // Whoever sends a whole product for its new price repeats the stock: the same number is news if nothing else is.
+    // A sender of a complete product with a new price repeats the old stock, so an unchanged stock counts as a new
+    // report only if nothing else changed.
     private const string IsDescribedAgain = """
         (p.name, p.brand, p.category, p.price_minor, p.price_currency, p.active, p.available_from, p.available_until,
             p.attributes, p.cost_minor, p.cost_currency)
@@ -22,7 +24,7 @@ internal static class ProductStore
             excluded.attributes, excluded.cost_minor, excluded.cost_currency)
         """;
 
-    // Writes the products that differ from their rows; gives the versions of all, changed or not.
+    // Writes the products that differ from their rows, and returns the versions of all products, changed or not.
     private const string Upsert = $"""
         with incoming as (
             select * from unnest(@Ids, @EventIds, @Names, @Brands, @Categories, @Prices, @Currencies, @Stocks,
@@ -61,8 +63,8 @@ internal static class ProductStore
         """;
 
     /// <summary>
-    /// Changes of products, each id once, with what they leave out as it is stored; without those that have no name.
-    /// The rows are held until the transaction ends.
+    /// Completes partial changes (one per product id) with the stored values, and drops those that still have no name.
+    /// The rows stay locked until the transaction ends.
     /// </summary>
     public static async Task<IReadOnlyList<ProductChanged>> CompleteAsync(
         NpgsqlConnection connection,
@@ -92,12 +94,12 @@ internal static class ProductStore
     }
 
     /// <summary>Writes products, each id once, in the open transaction.</summary>
-    /// <param name="connection">Has the transaction open.</param>
+    /// <param name="connection">A connection with an open transaction.</param>
     /// <param name="products">The products as they are now.</param>
-    /// <param name="restocked">Ids of those of which only some fields were sent, the stock among them.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="restocked">The ids of the products whose partial update included the stock.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     /// <returns>
-    /// By product id: the version and event of its last change, which is an older one if nothing changed.
+    /// The version and event of each product's last change, by product id. It is an earlier event if nothing changed.
     /// </returns>
     public static async Task<IReadOnlyDictionary<string, ProductVersion>> WriteAsync(
         NpgsqlConnection connection,
@@ -142,7 +144,7 @@ internal sealed record ProductVersion
 
     public required Guid EventId { get; init; }
 
-    /// <summary>When its stock was sent; null if that is unknown.</summary>
+    /// <summary>When its stock was last reported, or null if that is unknown.</summary>
     public required DateTimeOffset? StockReportedAt { get; init; }
 }
 
@@ -175,7 +177,7 @@ internal sealed record StoredProduct
 
     public required string? Attributes { get; init; }
 
-    /// <summary>The product after a change of some fields.</summary>
+    /// <summary>Applies a partial change to the stored product.</summary>
     public ProductChanged With(ProductChanged change, IReadOnlySet<string> stated, MoneyConverter money)
     {
         T Of<T>(string name, T changed, T kept) => stated.Contains(name) ? changed : kept;

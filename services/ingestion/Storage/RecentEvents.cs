@@ -2,7 +2,7 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>The newest accepted events, for people who watch.</summary>
+/// <summary>Reads the newest accepted events for monitoring.</summary>
 internal sealed class RecentEvents(NpgsqlDataSource database)
 {
     private const string Columns = """
@@ -12,7 +12,7 @@ internal sealed class RecentEvents(NpgsqlDataSource database)
 
     private const string NewestFirst = "order by events.transaction_id desc, events.position desc";
 
-    // An index of its own serves it.
+    // This query has its own index.
     internal const string OfOneName = $"""
         select {Columns} from events
         where kind = 'CustomEvent' and subject = @name
@@ -22,15 +22,15 @@ internal sealed class RecentEvents(NpgsqlDataSource database)
 
     private const int Searched = 10_000;
 
-    /// <summary>Newest first.</summary>
+    /// <summary>Reads the newest events, newest first.</summary>
     public Task<IReadOnlyList<RecentEvent>> ReadAsync(int limit, CancellationToken cancellation) =>
         ReadAsync($"select {Columns} from events {NewestFirst} limit @limit", new { limit }, cancellation);
 
-    /// <summary>Those of the shop's own that have a name, newest first.</summary>
+    /// <summary>Reads the custom events with the given name, newest first.</summary>
     public Task<IReadOnlyList<RecentEvent>> ReadNamedAsync(string name, int limit, CancellationToken cancellation) =>
         ReadAsync(OfOneName, new { name, limit }, cancellation);
 
-    /// <summary>Those of a kind among the newest 10,000, newest first.</summary>
+    /// <summary>Reads the events of a kind among the newest 10,000, newest first.</summary>
     public Task<IReadOnlyList<RecentEvent>> ReadKindAsync(string kind, int limit, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -52,7 +52,7 @@ internal sealed class RecentEvents(NpgsqlDataSource database)
     }
 }
 
-/// <summary>An accepted event in one line.</summary>
+/// <summary>A summary of an accepted event.</summary>
 internal sealed record RecentEvent
 {
     public required Guid EventId { get; init; }

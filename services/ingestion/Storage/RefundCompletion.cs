@@ -5,10 +5,12 @@ using Ecom.ServiceDefaults.Tables;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>Takes from an order what its refund does not state: goods, prices, currency.</summary>
+/// <summary>Fills in the goods, prices and currency that a refund omits from its order.</summary>
 internal static class RefundCompletion
 {
-    /// <summary>The refund complete, or refused if its order does not say what it lacks.</summary>
+    /// <summary>
+    /// Returns the completed refund, or a rejected one if its order cannot supply the missing details.
+    /// </summary>
     public static ReadEvent Of(ReadEvent read, FromOrder rest, OrderPlaced? order, ReturnedGoods returned)
     {
         var refund = (OrderRefunded)read.Message!;
@@ -71,7 +73,8 @@ internal static class RefundCompletion
         return read with { Message = refund with { Lines = lines, Total = total } };
     }
 
-    // The amounts were read as if they were of the shop's currency. Null if that one has fewer digits: some are lost.
+    // The amounts were parsed in the base currency. Returns null if that has fewer decimal places than the order's
+    // currency, because digits were lost.
     private static OrderRefunded? InCurrencyOf(OrderPlaced order, OrderRefunded refund)
     {
         var paid = order.Total;

@@ -5,14 +5,12 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>
-/// Completes refunds by what the raw log says of their orders, and gives them to those whose orders they are.
-/// </summary>
+/// <summary>Completes refunds from their orders in the raw log and attributes them to the orders' customers.</summary>
 internal static class RefundedOrders
 {
     /// <summary>
-    /// The same events, with refunds complete that leave something for their order to say; refused if they need an
-    /// order that is not known.
+    /// Returns the events with incomplete refunds completed from their orders, or rejected if a required order is
+    /// unknown.
     /// </summary>
     public static async Task<IReadOnlyList<ReadEvent>> CompleteAsync(
         NpgsqlConnection connection, IReadOnlyList<ReadEvent> events, CancellationToken cancellation)
@@ -47,7 +45,7 @@ internal static class RefundedOrders
 
     private static string? OrderOf(ReadEvent read) => (read.Message as OrderRefunded)?.OrderId;
 
-    // A back office may send it under an id of its own, which then says nothing about the customer.
+    // A back office may send a refund under its own user id, which does not identify the customer.
     private static ReadEvent OfOwner(ReadEvent read, OrderPlaced order) => read with
     {
         CustomerId = order.CustomerId,
@@ -61,7 +59,7 @@ internal static class RefundedOrders
         },
     };
 
-    // An order's key tells where the log has it.
+    // An order's key row points to its location in the log.
     private static async Task<Dictionary<string, OrderPlaced>> FindAsync(
         NpgsqlConnection connection, string[] ids, CancellationToken cancellation)
     {

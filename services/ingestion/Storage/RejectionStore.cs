@@ -4,10 +4,12 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>What was rejected and why, for people to list, correct and replay: table rejections.</summary>
+/// <summary>
+/// Stores rejected events and their reasons in the table <c>rejections</c>, for listing, correction and replay.
+/// </summary>
 internal sealed class RejectionStore(NpgsqlDataSource database)
 {
-    /// <summary>Keeps a group's refused events and lines, in the open transaction.</summary>
+    /// <summary>Stores a batch's rejected events and lines in the open transaction.</summary>
     public static async Task AddAsync(
         NpgsqlConnection connection, IReadOnlyCollection<NewRejection> rejections, CancellationToken cancellation)
     {
@@ -46,11 +48,11 @@ internal sealed class RejectionStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <summary>Rejections, newest first.</summary>
+    /// <summary>Lists rejections, newest first.</summary>
     /// <param name="reason">Only this reason; null for all.</param>
-    /// <param name="before">Only what is older than this position; null for the newest.</param>
-    /// <param name="limit">Most rows.</param>
-    /// <param name="cancellation">Stops the reading.</param>
+    /// <param name="before">Only rejections before this position are returned. Null starts with the newest.</param>
+    /// <param name="limit">The maximum number of rows.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     public async Task<IReadOnlyList<StoredRejection>> ListAsync(
         string? reason, long? before, int limit, CancellationToken cancellation)
     {
@@ -64,7 +66,7 @@ internal sealed class RejectionStore(NpgsqlDataSource database)
         return await database.QueryAsync<StoredRejection>(Sql, new { reason, before, limit }, cancellation);
     }
 
-    /// <summary>How many events and lines wait for a person, by reason, the most frequent first.</summary>
+    /// <summary>Counts the stored rejected events and lines by reason, most frequent first.</summary>
     public async Task<IReadOnlyList<RejectionCount>> CountAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -78,14 +80,14 @@ internal sealed class RejectionStore(NpgsqlDataSource database)
         return await database.QueryAsync<RejectionCount>(Sql, null, cancellation);
     }
 
-    /// <summary>One rejection; null if there is none of this id.</summary>
+    /// <summary>Returns the rejection with this id, or null if there is none.</summary>
     public async Task<StoredRejection?> FindAsync(Guid id, CancellationToken cancellation)
     {
         return await database.QuerySingleOrDefaultAsync<StoredRejection>(
             "select * from rejections where id = @id", new { id }, cancellation);
     }
 
-    /// <summary>Notes that a corrected event was accepted.</summary>
+    /// <summary>Records that a corrected event was accepted.</summary>
     public async Task MarkReplayedAsync(Guid id, Guid eventId, DateTimeOffset at, CancellationToken cancellation)
     {
         const string Sql = "update rejections set replayed_at = @at, replayed_event_id = @eventId where id = @id";
@@ -94,7 +96,7 @@ internal sealed class RejectionStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>A refused event, or a refused line of one.</summary>
+/// <summary>A rejected event or line to store.</summary>
 internal sealed record NewRejection(
     Guid Id, bool IsLine, ReadEvent Event, string Reason, string Path, string? Detail, string? Payload);
 
@@ -136,7 +138,7 @@ internal sealed record StoredRejection
     public required Guid? ReplayedEventId { get; init; }
 }
 
-/// <summary>Rejections of one reason.</summary>
+/// <summary>The number of rejections with one reason.</summary>
 internal sealed record RejectionCount
 {
     /// <summary>The code of the rejection reason.</summary>

@@ -7,7 +7,7 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Storage;
 
-/// <summary>What went back already of the orders that a group of events gives back as a whole.</summary>
+/// <summary>Tracks the earlier refunds of the orders that a batch of events refunds in full.</summary>
 internal sealed class ReturnedGoods
 {
     private readonly HashSet<string> _wholes;
@@ -16,7 +16,7 @@ internal sealed class ReturnedGoods
     private ReturnedGoods(HashSet<string> wholes, Dictionary<string, Dictionary<string, OrderRefunded>> refunds) =>
         (_wholes, _refunds) = (wholes, refunds);
 
-    /// <summary>Reads what the log has of the orders that these events give back as a whole.</summary>
+    /// <summary>Reads from the log the earlier refunds of the orders that these events refund in full.</summary>
     public static async Task<ReturnedGoods> FindAsync(
         NpgsqlConnection connection, IReadOnlyList<ReadEvent> events, CancellationToken cancellation)
     {
@@ -42,7 +42,7 @@ internal sealed class ReturnedGoods
         return new ReturnedGoods([.. known], refunds);
     }
 
-    /// <summary>Counts a refund of the same group; one that is sent again counts once.</summary>
+    /// <summary>Adds a refund from the same batch. A duplicate counts once.</summary>
     public void Add(ReadEvent read)
     {
         if (read is { Rejection: null, Message: OrderRefunded { OrderId: { } order } refund }
@@ -53,10 +53,12 @@ internal sealed class ReturnedGoods
         }
     }
 
-    /// <summary>Whether the same was received before: it changes nothing.</summary>
+    /// <summary>Returns whether this full refund was received before, in which case it changes nothing.</summary>
     public bool IsRepeated(ReadEvent read) => _wholes.Contains(read.BusinessId!);
 
-    /// <summary>What an order's customer still has, and what that cost; null if nothing is left.</summary>
+    /// <summary>
+    /// Returns the lines and amount of an order that are not refunded yet, or null if nothing is left.
+    /// </summary>
     public (IReadOnlyList<OrderLine> Lines, Money Total)? RestOf(OrderPlaced order)
     {
         var refunds = _refunds[order.OrderId].Values;
@@ -72,7 +74,7 @@ internal sealed class ReturnedGoods
             .Where(line => line.Quantity > 0)
             .ToArray();
 
-        // A refund in another currency lowers the order's total by what both are worth in the shop's.
+        // A refund in another currency reduces the order's total in proportion to their values in the base currency.
         var paid = order.Total;
         var baseLeft = Math.Max(0, paid.BaseAmount - refunds.Sum(refund => refund.Total.BaseAmount));
         var left = refunds.All(refund => refund.Total.Currency == paid.Currency)

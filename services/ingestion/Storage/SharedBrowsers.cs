@@ -10,12 +10,12 @@ namespace Ecom.Ingestion.Storage;
 
 /// <summary>Tracks browsers with several customers: table <c>shared_browsers</c>.</summary>
 /// <remarks>
-/// Every event with both ids is a sign-in. While a browser has one customer, their times decide nothing, so only the
-/// first is published. Once it is shared, the others are published from the log.
+/// Every event with both ids is a sign-in. While a browser has one customer, the sign-in times do not matter, so only
+/// the first is published. Once the browser is shared, the others are published from the log.
 /// </remarks>
 internal sealed class SharedBrowsers(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
 {
-    /// <summary>Returns the shared ones among some browsers, and marks those that have just become shared.</summary>
+    /// <summary>Returns which of the browsers are shared, and marks those that have just become shared.</summary>
     public static async Task<IReadOnlySet<string>> DetectAsync(
         NpgsqlConnection connection, string[] browsers, CancellationToken cancellation)
     {

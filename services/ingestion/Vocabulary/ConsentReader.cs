@@ -6,8 +6,8 @@ using Ecom.ServiceDefaults.Cleaning;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// Reads an event's grants and withdrawals. Any event of a customer can withdraw, but only an identify event can grant.
-/// What cannot be read is reported, and never causes a rejection.
+/// Reads an event's grants and withdrawals. Any event of a customer can withdraw consent, but only an identify event
+/// can grant it. Unreadable entries are reported and never reject the event.
 /// </summary>
 internal sealed class ConsentReader(Envelope envelope)
 {

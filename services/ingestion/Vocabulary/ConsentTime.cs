@@ -4,12 +4,14 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Dates a <see cref="ConsentStatement"/>, by the rules in docs/connect/consent.md.</summary>
+/// <summary>
+/// Determines the time of a <see cref="ConsentStatement"/> according to the documented consent rules.
+/// </summary>
 internal static partial class ConsentTime
 {
     private static readonly TimeSpan _maxZoneOffset = TimeSpan.FromHours(14);
 
-    // Senders cut off seconds, and their clocks differ a little.
+    // Senders truncate seconds, and their clocks differ slightly.
     private static readonly TimeSpan _tolerance = TimeSpan.FromMinutes(1);
 
     /// <param name="entry">The object that may have the field <c>at</c>.</param>

@@ -5,7 +5,9 @@ using Ecom.ServiceDefaults.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Events of the shop's own, and those that have no equal here → <see cref="CustomEvent"/>.</summary>
+/// <summary>
+/// Maps the shop's custom events, and events without a dedicated message, to <see cref="CustomEvent"/>.
+/// </summary>
 internal sealed class CustomEventMapping(PersonalData personal)
 {
     private static readonly string[] _ofCustomers = ["phone", "createdAt", "created_at"];
@@ -15,7 +17,7 @@ internal sealed class CustomEventMapping(PersonalData personal)
     public Mapped Tracked(Envelope envelope, string name) =>
         Map(envelope, PersonalValues.Masked(name, personal), _reader.Read(envelope.Properties));
 
-    /// <summary>Who joined what: a company, a team.</summary>
+    /// <summary>Maps a group event, in which someone joins a company or team.</summary>
     public Mapped Grouped(Envelope envelope)
     {
         var properties = _reader.Read(envelope.Root.Describing.Object("traits"));
@@ -27,12 +29,12 @@ internal sealed class CustomEventMapping(PersonalData personal)
         return Map(envelope, "group", properties);
     }
 
-    /// <summary>What somebody without a customer id says of themselves, as in the form of a newsletter.</summary>
+    /// <summary>Maps an identify event without a customer id, such as one from a newsletter form.</summary>
     public static Mapped Introduced(Envelope envelope, CustomerIdentified said)
     {
         foreach (var name in envelope.Traits.Names().Where(_ofCustomers.Contains))
         {
-            envelope.Traits.Describing.Fail(Reasons.TraitNotKept, name, "kept only of a customer with a userId");
+            envelope.Traits.Describing.Fail(Reasons.TraitNotKept, name, "stored only for a customer with a userId");
         }
 
         (string Name, string? Value)[] known =

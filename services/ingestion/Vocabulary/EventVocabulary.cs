@@ -12,8 +12,8 @@ using Ecom.ServiceDefaults.Privacy;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// The event names that have a message of their own (Segment's e-commerce vocabulary and ours) and their mapping; every
-/// other name is an event of the shop's own.
+/// Maps the standard event names (Segment's e-commerce specification and Ecom's additions) to their messages. Every
+/// other name is a custom event.
 /// </summary>
 internal sealed class EventVocabulary
 {
@@ -49,7 +49,7 @@ internal sealed class EventVocabulary
                 .Concat(StandardEvents.Interactions.Select(one => KeyValuePair.Create(one.Name, Behaviour(one.Kind)))),
             StandardEvents.NameComparer)
         {
-            // Names that plug-ins send besides, some from Segment's first vocabulary.
+            // Additional names that plug-ins send, some from the first version of Segment's specification.
             ["Product Added To Cart"] =
                 Unless("product_id", "Product Added To Cart", Behaviour(InteractionKind.ProductAdded)),
             ["Product Removed From Cart"] =
@@ -63,7 +63,7 @@ internal sealed class EventVocabulary
             ["Order Cancelled"] = new(nameof(OrderCancelled), OrderMapping.Cancelled),
             ["Order Canceled"] =
                 Unless("order_id", "Order Canceled", new(nameof(OrderCancelled), OrderMapping.Cancelled)),
-            // Some shops tell of a cancelled order by its new status alone.
+            // Some shops report a cancellation only as a new order status.
             ["Order Updated"] = new(nameof(CustomEvent), envelope => OrderMapping.IsCancelled(envelope)
                 ? OrderMapping.Cancelled(envelope) : Updated(envelope)),
             ["Payment Attempted"] = new(nameof(PaymentAttempted), payments.Attempted),
@@ -71,15 +71,19 @@ internal sealed class EventVocabulary
         }.ToFrozenDictionary(StandardEvents.NameComparer);
     }
 
-    /// <summary>How the log has an event: its kind, and its name if it is of the kind of custom ones.</summary>
+    /// <summary>
+    /// Returns how an event name is stored in the log: its kind and, for custom events, its canonical name.
+    /// </summary>
     public (string Kind, string Name) InLog(string name) => (
         _tracked.TryGetValue(name, out var entry) ? entry.Kind : nameof(CustomEvent),
         StandardEvents.Custom.FirstOrDefault(plain => StandardEvents.NameComparer.Equals(plain, name)) ?? name);
 
-    /// <summary>Whether a name has a meaning here.</summary>
+    /// <summary>Returns whether a name is a standard event name.</summary>
     public bool Knows(string name) => _tracked.ContainsKey(name);
 
-    /// <summary>The entry for an event; null, with the fault set, if its type or name is missing.</summary>
+    /// <summary>
+    /// Returns the entry for an event. If its type or name is missing or invalid, records an error and returns null.
+    /// </summary>
     public VocabularyEntry? Find(Fields root, string? type, string? name)
     {
         switch (type)
@@ -101,7 +105,7 @@ internal sealed class EventVocabulary
         }
     }
 
-    // What was sold stays as it was: the verdict says so of new lines and amounts.
+    // An update cannot change what was sold, so new lines and amounts are reported as ignored.
     private Mapped Updated(Envelope envelope)
     {
         foreach (var stated in _ofOrders.Where(name => !envelope.Properties.Lacks(name)))
@@ -113,7 +117,7 @@ internal sealed class EventVocabulary
         return _custom.Tracked(envelope, "Order Updated");
     }
 
-    // "Order Placed" with lines is kept, but sells nothing: its sender should know.
+    // An event such as "Order Placed" with lines is stored but creates no order, so the sender is warned.
     private VocabularyEntry Unknown(string name) => new(nameof(CustomEvent), envelope =>
     {
         if (!envelope.Properties.Lacks("order_id") && !envelope.Properties.Lacks("products"))
@@ -125,7 +129,7 @@ internal sealed class EventVocabulary
         return _custom.Tracked(envelope, name);
     });
 
-    // A common name that isn't in the specification: without what it needs, it is an event of the shop's own.
+    // For common names outside the specification: without the required field, the event is treated as a custom event.
     private VocabularyEntry Unless(string needed, string name, VocabularyEntry entry) => entry with
     {
         Map = envelope => envelope.Properties.Lacks(needed) ? _custom.Tracked(envelope, name) : entry.Map(envelope),
@@ -140,7 +144,7 @@ internal sealed class EventVocabulary
         {
             root.Fail(
                 Reasons.IdTooLong, "event", $"{name.Length} characters, at most {CleanText.LongestId}: what changes "
-                    + "from event to event belongs into the properties");
+                    + "from event to event belongs in the properties");
             return false;
         }
 
@@ -155,11 +159,11 @@ internal sealed class EventVocabulary
 }
 
 /// <summary>How one kind of event is mapped.</summary>
-/// <param name="Kind">What the log calls it.</param>
-/// <param name="Map">Makes the message.</param>
+/// <param name="Kind">The event's kind in the log.</param>
+/// <param name="Map">Creates the message.</param>
 internal sealed record VocabularyEntry(string Kind, Func<Envelope, Mapped> Map)
 {
-    /// <summary>Whether it must name a customer or a browser.</summary>
+    /// <summary>Whether the event requires a customer id or a browser id.</summary>
     public bool NeedsUser { get; init; } = true;
 
     /// <summary>Whether its <c>products</c> are lines that are counted.</summary>

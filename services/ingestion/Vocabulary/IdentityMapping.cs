@@ -4,13 +4,13 @@ using Ecom.ServiceDefaults.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Who a customer is: identify events, and links that other events show.</summary>
+/// <summary>Maps identify events, and the links between browsers and customers that other events reveal.</summary>
 internal sealed class IdentityMapping(PersonalData personal, TraitReader reader)
 {
     public Mapped Identified(Envelope envelope)
     {
-        // Whoever has no customer id yet may say something, and a page speaks for its browser alone; a customer who has
-        // lost theirs is somebody else.
+        // An identify event without a customer id is allowed, and a public key only describes its browser. But if a
+        // server sent an invalid customer id, the event is rejected.
         var fault = envelope.Traits.Fault;
         if (envelope.CustomerId is null && !envelope.Receipt.IsPublic && fault.WhyWithout("$.userId") is { } lost)
         {
@@ -52,7 +52,7 @@ internal sealed class IdentityMapping(PersonalData personal, TraitReader reader)
             };
     }
 
-    /// <summary>The link that an event shows by naming both ids; null if it names one.</summary>
+    /// <summary>Returns the link for an event that has both a customer id and a browser id, otherwise null.</summary>
     public static CustomerIdentified? Link(Envelope envelope) =>
         envelope is not { CustomerId: { } customerId, AnonymousId: { } anonymousId }
             ? null
@@ -69,6 +69,6 @@ internal sealed class IdentityMapping(PersonalData personal, TraitReader reader)
                 TraceParent = envelope.Receipt.TraceParent,
             };
 
-    // Segment's address is an object; shops also send one line of text, which says no country.
+    // Segment's address is an object. Shops also send a single line of text, from which no country is read.
     private static Fields? Address(Fields traits) => traits.IsObject("address") ? traits.Object("address") : null;
 }

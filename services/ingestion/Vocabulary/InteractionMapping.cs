@@ -5,7 +5,9 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Views, clicks, carts, reviews, searches and recommendation feedback → <see cref="Interaction"/>.</summary>
+/// <summary>
+/// Maps views, clicks, carts, reviews, searches and recommendation feedback to <see cref="Interaction"/>.
+/// </summary>
 internal sealed class InteractionMapping(MoneyReader money)
 {
     private const int MostProducts = 100;
@@ -112,7 +114,7 @@ internal sealed class InteractionMapping(MoneyReader money)
 
     private static string? Query(Fields properties)
     {
-        // Some shops send the words with the filters: {"text":"mug","colour":"red"}.
+        // Some shops send the search terms together with the filters: {"text":"mug","colour":"red"}.
         var words = properties.IsObject("query") ? properties.Object("query") : null;
         var query = words is null
             ? properties.Description("query")
@@ -127,7 +129,7 @@ internal sealed class InteractionMapping(MoneyReader money)
         return query;
     }
 
-    // What follows "?" or "#" is dropped: links in mails carry addresses and tokens there.
+    // The query and fragment are dropped, because links in e-mails carry addresses and tokens there.
     private static string? PagePath(Envelope envelope)
     {
         var (properties, page) = (envelope.Properties.Describing, envelope.Context.Object("page"));

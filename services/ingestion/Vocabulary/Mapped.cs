@@ -2,9 +2,9 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>What the vocabulary made of an event. Without a message the event's fault says why.</summary>
+/// <summary>The result of mapping an event. If there is no message, the event's errors give the reason.</summary>
 /// <param name="Kind">The interaction kind, or the name of the contract.</param>
-/// <param name="Message">The contract message; null if the event is faulty.</param>
+/// <param name="Message">The contract message, or null if the event is invalid.</param>
 internal sealed record Mapped(string Kind, object? Message)
 {
     /// <inheritdoc cref="ReadEvent.BusinessId"/>

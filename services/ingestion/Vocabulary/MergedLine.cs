@@ -3,37 +3,37 @@ using Ecom.Contracts.Orders;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>A line as the shop stated it; amounts of one unit in minor units of the order's currency.</summary>
+/// <summary>A line as the shop sent it. Amounts are per unit, in minor units of the order's currency.</summary>
 internal sealed record StatedLine(string ProductId, int Quantity, long Price)
 {
     /// <summary>Price without the discount; null if unknown.</summary>
     public long? ListPrice { get; init; }
 
-    /// <summary>What it costs the shop; null if unknown.</summary>
+    /// <summary>The shop's cost per unit, or null if unknown.</summary>
     public long? Cost { get; init; }
 
-    /// <summary>Code that lowered the price; null if none is stated.</summary>
+    /// <summary>The coupon code applied to the line, or null if there is none.</summary>
     public string? Coupon { get; init; }
 }
 
-/// <summary>All lines of one product in one order: prices are means of its units.</summary>
+/// <summary>Combines all lines of one product in an order. Prices are averaged over the units.</summary>
 internal sealed class MergedLine
 {
     private readonly List<StatedLine> _lines = [];
 
-    /// <summary>What the units cost together, as paid.</summary>
+    /// <summary>The total paid for all units.</summary>
     public long Amount => _lines.Sum(line => line.Price * line.Quantity);
 
     public void Add(StatedLine line) => _lines.Add(line);
 
     /// <param name="productId">The product.</param>
-    /// <param name="toMoney">From minor units to an amount.</param>
+    /// <param name="toMoney">Converts minor units to an amount.</param>
     public OrderLine ToOrderLine(string productId, Func<long, Money> toMoney) => new()
     {
         ProductId = productId,
         Quantity = _lines.Sum(line => line.Quantity),
         UnitPrice = toMoney(MeanOf(_lines, line => line.Price)),
-        // Units without one were sold at their list price.
+        // Units without a list price were sold at their list price.
         ListPrice = _lines.Exists(line => line.ListPrice is not null)
             ? toMoney(MeanOf(_lines, line => line.ListPrice ?? line.Price)) : null,
         Cost = _lines.FindAll(line => line.Cost is not null) is { Count: > 0 } known

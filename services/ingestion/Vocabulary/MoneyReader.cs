@@ -8,11 +8,12 @@ namespace Ecom.Ingestion.Vocabulary;
 /// <summary>Reads currencies and amounts of an event.</summary>
 internal sealed class MoneyReader(MoneyConverter converter)
 {
-    /// <summary>Whether the shop takes other currencies than its own.</summary>
+    /// <summary>Whether the shop accepts currencies other than its base currency.</summary>
     public bool HasOtherCurrencies => converter.HasRates;
 
     /// <summary>
-    /// The event's currency with the day's rate, the base currency if none is stated; null if it cannot be used.
+    /// Returns the event's currency (by default the base currency) with the day's rate, or null if it is unknown or has
+    /// no rate.
     /// </summary>
     public EventCurrency? Currency(Fields fields, DateTimeOffset at)
     {
@@ -35,7 +36,9 @@ internal sealed class MoneyReader(MoneyConverter converter)
         return new EventCurrency(code, rate);
     }
 
-    /// <summary>A price that only describes: null if it is absent or zero, which shops send for "unknown".</summary>
+    /// <summary>
+    /// Reads a descriptive price. Returns null if it is absent or zero, which shops send for an unknown price.
+    /// </summary>
     public Money? Price(Fields fields, string name, DateTimeOffset at)
     {
         if (fields.Number(name) is not { } price || price == 0)
@@ -52,7 +55,9 @@ internal sealed class MoneyReader(MoneyConverter converter)
         return Currency(fields, at) is { } currency ? Amount(fields, name, price, currency) : null;
     }
 
-    /// <summary>An amount that must be there and not be negative; positive if <paramref name="positive"/>.</summary>
+    /// <summary>
+    /// Reads a required amount that must not be negative, or must be above zero if <paramref name="positive"/> is set.
+    /// </summary>
     public Money? Required(Fields fields, string name, EventCurrency currency, bool positive)
     {
         if (fields.Number(name) is not { } amount)
@@ -74,7 +79,7 @@ internal sealed class MoneyReader(MoneyConverter converter)
     public Money? Optional(Fields fields, string name, EventCurrency currency) =>
         fields.Lacks(name) ? null : Required(fields.Describing, name, currency, positive: false);
 
-    /// <summary>Minor units with their value in the base currency.</summary>
+    /// <summary>Combines an amount in minor units with its value in the base currency.</summary>
     public Money OfMinor(long minor, EventCurrency currency) => converter.ToMoney(minor, currency.Code, currency.Rate);
 
     private Money? Amount(Fields fields, string name, decimal major, EventCurrency currency)
@@ -89,7 +94,7 @@ internal sealed class MoneyReader(MoneyConverter converter)
     }
 }
 
-/// <summary>A currency on the day of an event.</summary>
+/// <summary>A currency and its exchange rate on the day of an event.</summary>
 /// <param name="Code">ISO 4217.</param>
 /// <param name="Rate">Units of the base currency for one unit.</param>
 internal readonly record struct EventCurrency(string Code, decimal Rate);

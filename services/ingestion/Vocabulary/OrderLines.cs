@@ -8,24 +8,25 @@ using Ecom.ServiceDefaults.Privacy;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// Lines of an order or refund: a faulty line is refused by itself, the lines of one product are merged.
+/// Reads the lines of an order or refund. An invalid line is rejected individually, and lines of the same product are
+/// merged.
 /// </summary>
 internal sealed class OrderLines(MoneyReader money, PersonalData personal, int mostLines)
 {
-    // 2,000 lines of the largest quantity and price still fit 32-bit units and 64-bit amounts.
+    // With these limits, 2,000 lines still fit in 32-bit unit counts and 64-bit amounts.
     private const int LargestQuantity = 1_000_000;
     private const long LargestMinorPrice = 4_000_000_000;
 
     /// <summary>
-    /// What an event states as its goods: <c>products</c>, else <c>items</c>, else the product that it names itself.
-    /// Null if it has none of these.
+    /// Finds an event's goods in <c>products</c>, then <c>items</c>, then the event's own product id. Returns null if
+    /// it has none of these.
     /// </summary>
     public static IReadOnlyList<JsonElement>? Find(Fields properties) =>
         properties.Array("products") is { } products ? [.. products.EnumerateArray()]
         : Items(properties) is { Length: > 0 } items ? items
         : !properties.Lacks("product_id") || !properties.Lacks("sku") ? [properties.Element] : null;
 
-    // Under this name other vocabularies have items of another form, which say nothing here.
+    // Other vocabularies use this name for items of a different shape, which are ignored.
     private static JsonElement[] Items(Fields properties) =>
         properties.Value("items") is { ValueKind: JsonValueKind.Array } items
             && items.EnumerateArray().All(item => item.ValueKind == JsonValueKind.Object
@@ -33,10 +34,14 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
                     || item.TryGetProperty("sku", out _)))
                 ? [.. items.EnumerateArray()] : [];
 
-    /// <summary>Reads <c>products</c>. Sets the event's fault if it is absent, too long, or leaves no line.</summary>
-    /// <param name="properties">Of the event.</param>
-    /// <param name="currency">Of all prices.</param>
-    /// <param name="unpriced">Takes the products without a price, at 0; null if each must have one.</param>
+    /// <summary>
+    /// Reads <c>products</c>. Rejects the event if the list is absent, too long or has no valid line.
+    /// </summary>
+    /// <param name="properties">The event's properties.</param>
+    /// <param name="currency">The currency of all prices.</param>
+    /// <param name="unpriced">
+    /// Collects the products without a price, which are read as 0. Null if every line requires a price.
+    /// </param>
     public ReadLines Read(Fields properties, EventCurrency currency, ISet<string>? unpriced = null)
     {
         if (Find(properties) is not { } products)
@@ -65,9 +70,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
             count);
     }
 
-    /// <summary>
-    /// What a payment is for, and how much of it are gift cards; lines that cannot be read are left out.
-    /// </summary>
+    /// <summary>Reads a payment's goods and the amount spent on gift cards. Unreadable lines are ignored.</summary>
     public (IReadOnlyList<OrderLine> Lines, Money? GiftCards) Goods(Fields properties, EventCurrency currency)
     {
         var describing = properties.Describing;
@@ -124,7 +127,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
         return (merged, rejected);
     }
 
-    /// <summary>Reads a line; what is wrong with it becomes the fault of its fields.</summary>
+    /// <summary>Reads a line and records any error in its fields.</summary>
     private static StatedLine ReadStatedLine(
         JsonElement product, Fields fields, EventCurrency currency, ISet<string>? unpriced)
     {
@@ -184,7 +187,7 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
         return quantity;
     }
 
-    // Some shops state the price before the discount, others what was taken off each unit.
+    // Some shops provide the price before the discount, and others the discount per unit.
     private static long? ListPrice(Fields fields, long price, EventCurrency currency)
     {
         if (Amount(fields, "list_price", currency) is not { } list)
@@ -225,14 +228,14 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
     }
 }
 
-/// <summary>Lines after reading.</summary>
-/// <param name="Lines">Valid lines, a product once, in the order of their first appearance.</param>
-/// <param name="Amount">What the valid lines cost together, in minor units.</param>
-/// <param name="Rejected">Lines that were refused.</param>
-/// <param name="Count">Lines as sent.</param>
+/// <summary>The result of reading the lines of an order or refund.</summary>
+/// <param name="Lines">The valid lines, one per product, in order of first appearance.</param>
+/// <param name="Amount">The sum of the valid lines in minor units.</param>
+/// <param name="Rejected">The rejected lines.</param>
+/// <param name="Count">The number of lines sent.</param>
 internal sealed record ReadLines(
     IReadOnlyList<OrderLine> Lines, long Amount, IReadOnlyList<RejectedLine> Rejected, int Count)
 {
-    /// <summary>No line that could be read, of <paramref name="count"/> that were sent.</summary>
+    /// <summary>Creates a result without valid lines, out of <paramref name="count"/> that were sent.</summary>
     public static ReadLines None(int count) => new([], 0, [], count);
 }

@@ -3,7 +3,7 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Orders placed and cancelled.</summary>
+/// <summary>Maps placed and cancelled orders.</summary>
 internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
 {
     private readonly OrderTotal _total = new(money);
@@ -17,7 +17,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
             return new Mapped(nameof(OrderPlaced), null);
         }
 
-        // Whoever takes orders for others may send their own id, with the customer's among the traits.
+        // A sender that takes orders for others may send its own user id, with the customer's id among the traits.
         if (envelope.Traits.Describing.Text("id") is { } other && other != envelope.CustomerId)
         {
             envelope.Traits.Describing.Fail(
@@ -53,7 +53,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
         };
     }
 
-    /// <summary>Whether the update of an order says that it was cancelled; a page may not say that.</summary>
+    /// <summary>Returns whether an order update reports a cancellation. A public key cannot cancel orders.</summary>
     public static bool IsCancelled(Envelope envelope)
     {
         var properties = envelope.Properties.Describing;
@@ -82,7 +82,7 @@ internal sealed class OrderMapping(MoneyReader money, OrderLines orderLines)
         };
     }
 
-    // Segment knows one coupon; shops that grant several send "A,B".
+    // Segment has one coupon field, so shops with several coupons send "A,B".
     private static string[] Coupons(Fields properties) =>
         properties.Describing.Description("coupon")
             ?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];

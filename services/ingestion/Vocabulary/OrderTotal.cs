@@ -5,17 +5,18 @@ using Ecom.Ingestion.Envelopes;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// What an order or a refund comes to: <c>total</c>, else what Segment's e-commerce specification makes of its parts.
+/// Determines the total of an order or refund from <c>total</c>, or else from its parts as in Segment's e-commerce
+/// specification.
 /// </summary>
 internal sealed class OrderTotal(MoneyReader money)
 {
     private const long Largest = 10_000_000_000_000;
 
-    /// <summary>Whether an amount is stated that does not come from lines.</summary>
+    /// <summary>Returns whether the event provides an amount other than through its lines.</summary>
     public static bool IsStated(Fields properties) =>
         !properties.Lacks("total") || !properties.Lacks("subtotal") || !properties.Lacks("revenue");
 
-    /// <summary>The total. Sets the event's fault if there is none to be had.</summary>
+    /// <summary>Returns the total. Rejects the event if no total can be determined.</summary>
     public Money Read(Fields properties, ReadLines lines, EventCurrency currency, bool mustBePositive = false)
     {
         var goods = properties.Lacks("total") ? Goods(properties.Describing, lines, currency.Code) : null;
@@ -38,7 +39,7 @@ internal sealed class OrderTotal(MoneyReader money)
         return money.OfMinor(Math.Min(total, Largest), currency);
     }
 
-    // What the goods cost after discounts, before shipping and tax; null if nothing says so.
+    // Returns the cost of the goods after discounts and before shipping and tax, or null if it is unknown.
     private static long? Goods(Fields properties, ReadLines lines, string currency)
     {
         if (Amount(properties, "subtotal", currency) is { } subtotal)
@@ -46,7 +47,7 @@ internal sealed class OrderTotal(MoneyReader money)
             return subtotal;
         }
 
-        // `revenue` is after the discount, unless it is the price of all lines: so Segment's own example has it.
+        // `revenue` is after the discount, unless it equals the sum of the lines, as in Segment's own example.
         var revenue = Amount(properties, "revenue", currency);
         return revenue is not null && revenue != lines.Amount ? revenue
             : lines.Lines.Count == 0 ? revenue
@@ -63,7 +64,7 @@ internal sealed class OrderTotal(MoneyReader money)
             return null;
         }
 
-        // Some shops state a discount as what it does to the price.
+        // Some shops send a discount as a negative number.
         var amount = name == "discount" ? Math.Abs(major) : major;
         var minor = MoneyConverter.ToMinor(amount, currency);
         if (minor is null or < 0)

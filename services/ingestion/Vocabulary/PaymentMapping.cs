@@ -5,7 +5,9 @@ using Ecom.ServiceDefaults.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Payments attempted and disputed. Card numbers and e-mail addresses are hashed as they are read.</summary>
+/// <summary>
+/// Maps attempted and disputed payments. Card numbers and e-mail addresses are hashed as they are read.
+/// </summary>
 internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, PersonalData personal)
 {
     public Mapped Attempted(Envelope envelope)
@@ -83,11 +85,11 @@ internal sealed class PaymentMapping(MoneyReader money, OrderLines orderLines, P
             TraceParent = envelope.Receipt.TraceParent,
         })
         {
-            // An inquiry that becomes a chargeback has another reason, and is news.
+            // An inquiry that becomes a chargeback has a different reason, so it is not a duplicate.
             BusinessId = reason is null ? paymentId : $"{paymentId}\n{reason}",
         };
     }
 
-    // An address in parts, as some senders have it, is not compared: its parts are named in too many ways.
+    // An address sent in parts is not hashed, because senders name the parts in too many ways.
     private string? AddressHash(Fields properties, string name) => personal.Address(properties.Identifying(name))?.Hash;
 }

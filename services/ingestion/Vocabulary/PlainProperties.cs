@@ -6,11 +6,11 @@ using Ecom.ServiceDefaults.Privacy;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// What an event says that no field of a message is made for: texts by name, bounded, and without clear personal data.
+/// Reads an event's additional properties as a bounded set of named texts without plain-text personal data.
 /// </summary>
 /// <remarks>
-/// A number, true or false becomes text too. An object within gives a text for each of its fields, "plan.name"; a list
-/// gives one text, with the ids of products where it holds products.
+/// Numbers and Booleans become text. A nested object gives one entry per field, such as "plan.name". A list gives one
+/// text, which holds the product ids if it is a list of products.
 /// </remarks>
 internal sealed class PlainProperties(PersonalData personal)
 {
@@ -19,7 +19,7 @@ internal sealed class PlainProperties(PersonalData personal)
 
     private static readonly string[] _productIds = ["product_id", "sku"];
 
-    /// <summary>The properties; what is not kept is named in the verdict.</summary>
+    /// <summary>Returns the properties, and reports those that are not stored as ignored.</summary>
     public Dictionary<string, string> Read(Fields fields)
     {
         var kept = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -75,7 +75,7 @@ internal sealed class PlainProperties(PersonalData personal)
                 is { Length: > 0 } list ? list : null;
         }
 
-        // Whether there is an address of e-mail is nothing personal.
+        // A Boolean such as "email": true is not personal data.
         return Fields.TextIn(value) is not { } text ? null
             : value.ValueKind is JsonValueKind.True or JsonValueKind.False ? text
             : PersonalValues.IsHashed(name, text, personal, out var hashed) ? hashed?.Hash
@@ -83,7 +83,7 @@ internal sealed class PlainProperties(PersonalData personal)
             : PersonalValues.Masked(WithoutQuery(text), personal);
     }
 
-    // A product by its id; another object by its values, as "price:desc".
+    // A product is represented by its id, and any other object by its values, such as "price:desc".
     private string? ItemOf(string name, JsonElement item)
     {
         if (item.ValueKind != JsonValueKind.Object)
@@ -99,7 +99,7 @@ internal sealed class PlainProperties(PersonalData personal)
                 .Select(inner => TextOf(inner, fields.Value(inner))).OfType<string>());
     }
 
-    // Links in mails carry addresses and tokens behind the question mark.
+    // Links in e-mails carry addresses and tokens in their query string.
     private static string WithoutQuery(string text)
     {
         var end = text.StartsWith("http", StringComparison.OrdinalIgnoreCase)

@@ -6,23 +6,23 @@ using Ecom.ServiceDefaults.Cleaning;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// The fields of a product that have rules of their own; one that breaks them sets the product's fault.
+/// Reads the product fields that have their own validation rules. An invalid one rejects the product.
 /// </summary>
 internal static class ProductFields
 {
     private const int MostAttributes = 50;
     private const string ListSeparator = ", ";
 
-    // What names a product or its change, and changes nothing of it.
+    // The fields that identify the product or describe the update without changing the product.
     private static readonly string[] _naming = ["product_id", "sku", "currency", "changed_at", "backfill", "merge"];
 
-    /// <summary>The id that the address states, else the one in the product.</summary>
+    /// <summary>Returns the id from the URL, or else the one in the product.</summary>
     public static string Id(Fields fields, string? productId)
     {
         var statedId = fields.Id("product_id") ?? fields.Id("sku");
         if (productId is not null && statedId is not null && statedId != productId)
         {
-            fields.Fail(Reasons.OutOfRange, "product_id", "differs from the address");
+            fields.Fail(Reasons.OutOfRange, "product_id", "differs from the URL");
         }
 
         if (productId is not null && Placeholders.Contains(productId))
@@ -46,7 +46,7 @@ internal static class ProductFields
         return changedAt;
     }
 
-    /// <summary>From when and until when it is sold.</summary>
+    /// <summary>Reads the start and end of the product's availability.</summary>
     public static (DateTimeOffset? From, DateTimeOffset? Until) Availability(Fields fields)
     {
         var (from, until) = (fields.Time("available_from"), fields.Time("available_until"));
@@ -59,7 +59,8 @@ internal static class ProductFields
     }
 
     /// <summary>
-    /// With a name the whole product is replaced; without, or to be merged, only what is stated changes.
+    /// Returns the fields of a partial update, which has no name or requests a merge. Returns null if the entire
+    /// product is replaced.
     /// </summary>
     public static HashSet<string>? Stated(Fields fields, string? name, bool isMerged)
     {
@@ -94,7 +95,7 @@ internal static class ProductFields
         return stock;
     }
 
-    /// <summary>The shop's own attributes; null if there are none.</summary>
+    /// <summary>Reads the shop's custom attributes. Returns null if there are none.</summary>
     public static Dictionary<string, string>? Attributes(JsonElement json, Fields fields)
     {
         var values = fields.Object("attributes");
@@ -106,7 +107,7 @@ internal static class ProductFields
         var attributes = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var name in json.GetProperty("attributes").EnumerateObject().Select(member => member.Name).Distinct())
         {
-            // A colon stands between name and value where somebody asks for them.
+            // Attribute filters separate name and value with a colon.
             if (name.Length is 0 or > CleanText.LongestId || name.Contains(':') || attributes.Count == MostAttributes)
             {
                 fields.Fail(
@@ -128,7 +129,7 @@ internal static class ProductFields
         return attributes.Count == 0 ? null : attributes;
     }
 
-    // A product in several sizes has them all: "S, M".
+    // A list, such as a product's sizes, is joined into one text: "S, M".
     private static string? List(Fields values, string name)
     {
         var items = values.Value(name).EnumerateArray().Select(Fields.TextIn).ToArray();

@@ -8,7 +8,7 @@ using Ecom.ServiceDefaults.Privacy;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// One product of the catalogue → <see cref="ProductChanged"/>. Its version is given when it is written.
+/// Converts a catalogue product to <see cref="ProductChanged"/>. Its version is assigned when it is written.
 /// </summary>
 internal sealed class ProductReader(
     MoneyConverter converter, PersonalData personal, int largestEventBytes, int deepestEvent)
@@ -16,8 +16,8 @@ internal sealed class ProductReader(
     private readonly MoneyReader _money = new(converter);
 
     /// <param name="json">One well-formed JSON value.</param>
-    /// <param name="receipt">What the request says.</param>
-    /// <param name="productId">The id that the address states; null to read it from the product.</param>
+    /// <param name="receipt">The details of the request.</param>
+    /// <param name="productId">The id from the URL, or null to read it from the product.</param>
     public ReadEvent Read(ReadOnlyMemory<byte> json, Receipt receipt, string? productId = null)
     {
         var fault = new Fault();

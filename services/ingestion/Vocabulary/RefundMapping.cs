@@ -4,24 +4,24 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Orders refunded, in whole or in part.</summary>
+/// <summary>Maps full and partial refunds.</summary>
 internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
 {
-    // Where the amount of a refund stands besides "total".
+    // The fields other than "total" that may hold a refund's amount.
     private static readonly string[] _amounts =
         ["value", "amount", "refund_amount", "refunded_amount", "refund_total", "amount_refunded"];
 
     private readonly OrderTotal _total = new(money);
 
     /// <summary>
-    /// Goods that came back, or money alone. What is not stated is that of the order: without goods and amount all of
-    /// it, without prices those that were paid, without a currency that in which they were.
+    /// Maps a refund of goods or of money only. Missing details come from the order: everything if there are no goods
+    /// and no amount, the prices paid if there are no prices, and the order's currency if there is none.
     /// </summary>
     /// <param name="envelope">The event.</param>
-    /// <param name="isPart">Something of the order stays: goods or an amount must say what went back.</param>
+    /// <param name="isPart">Whether the refund is partial, in which case it must provide goods or an amount.</param>
     public Mapped Refunded(Envelope envelope, bool isPart = false)
     {
-        // Some shops state what a refund does to their accounts: -1 piece, -20.00.
+        // Some shops send refunds as negative numbers, such as -1 unit or -20.00.
         var properties = envelope.Properties.Unsigned;
         var statedId = properties.Id("refund_id");
         var refundId = statedId ?? envelope.MessageId;
@@ -58,7 +58,7 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
         };
         return new Mapped(nameof(OrderRefunded), refunded)
         {
-            // An order goes back as a whole once; no id has a line break.
+            // An order can be fully refunded only once. The line break avoids collisions, because no id contains one.
             BusinessId = statedId ?? (isWhole ? $"{orderId}\n" : null),
             FromOrder = rest,
             LineCount = lines.Count,
@@ -66,7 +66,7 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
         };
     }
 
-    // Null if the refund says everything itself.
+    // Returns null if the refund needs nothing from its order.
     private static FromOrder? LeftToOrder(bool isWhole, bool hasAmount, bool hasCurrency, HashSet<string> unpriced) =>
         isWhole || unpriced.Count > 0 || !hasCurrency ? new FromOrder(isWhole, hasAmount, hasCurrency, unpriced) : null;
 
@@ -76,12 +76,13 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
             ? money.Required(properties, amount, currency, !hasLines) ?? money.OfMinor(0, currency)
             : _total.Read(properties, lines, currency, mustBePositive: !hasLines);
 
-    // One that can't be read is left out where goods say what went back; else it counts, and the refund is rejected.
+    // An unreadable amount is ignored if the refund lists goods. Otherwise it is used, and the refund is rejected.
     private static bool IsAmount(Fields properties, string name) => properties.Describing.Number(name) is { } amount
         ? amount > 0
         : !properties.Lacks(name) && OrderLines.Find(properties) is not { Count: > 0 };
 
-    // Next to an amount, a product that is merely named says what the money is for: 5.00 for a scratched mug.
+    // With an amount, a product that is only named explains the refund and is not returned, as in 5.00 for a scratched
+    // mug.
     private static bool ReturnsGoods(Fields properties, bool hasAmount)
     {
         if (OrderLines.Find(properties) is not { Count: > 0 } goods)
@@ -95,7 +96,7 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
         }
 
         properties.Describing.Fail(
-            Reasons.ProductsMissing, "products", "taken as money alone: list goods that came back here");
+            Reasons.ProductsMissing, "products", "treated as money only: list returned goods here");
         return false;
     }
 }

@@ -4,10 +4,10 @@ using Ecom.Ingestion.Envelopes;
 namespace Ecom.Ingestion.Vocabulary;
 
 /// <summary>
-/// What an identify event says of a person: year of birth, gender, place, and the shop's own traits as far as settings
-/// keep them. Whatever else is stated is left out and named.
+/// Reads the year of birth, gender, location and configured custom traits from an identify event. All other traits are
+/// reported as ignored.
 /// </summary>
-/// <param name="kept">Names of own traits to keep.</param>
+/// <param name="kept">The names of the custom traits to store.</param>
 internal sealed class TraitReader(IReadOnlyCollection<string> kept)
 {
     private const int OldestAge = 120;
@@ -34,10 +34,14 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
         ["other"] = "other", ["x"] = "other", ["diverse"] = "other", ["non-binary"] = "other",
     };
 
-    /// <summary>Whether settings may keep a trait of this name: what is personal, or read anyway, may not.</summary>
+    /// <summary>
+    /// Returns whether the settings may list this trait. Personal and built-in traits are not allowed.
+    /// </summary>
     public static bool MayKeep(string name) => !_read.Contains(name) && !PersonalValues.IsPersonal(name);
 
-    /// <summary>The year of birth, also from a birthday, of which nothing else is kept; null if unknown.</summary>
+    /// <summary>
+    /// Reads the year of birth, or null if it is unknown. From a full birthday, only the year is stored.
+    /// </summary>
     public static int? BirthYear(Fields traits, DateTimeOffset now)
     {
         var name = Array.Find(_births, name => !traits.Lacks(name));
@@ -79,14 +83,14 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
         return gender;
     }
 
-    /// <summary>Region and city as stated, in the address or next to it.</summary>
+    /// <summary>Reads the region and city from the traits or their address.</summary>
     public static (string? Region, string? City) Place(Fields traits, Fields? address)
     {
         string? Read(string name) => Text(traits, name) ?? (address is null ? null : Text(address, name));
         return (Read("region") ?? Read("state"), Read("city"));
     }
 
-    /// <summary>The shop's own traits that settings keep; everything that nobody reads is named.</summary>
+    /// <summary>Reads the configured custom traits and reports all unused traits as ignored.</summary>
     public Dictionary<string, string> Own(Fields traits, Fields? address)
     {
         var own = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -128,7 +132,7 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
     private static string? Value(Fields traits, string name) =>
         traits.IsFlag(name) ? (traits.Flag(name) == true ? "true" : "false") : Text(traits, name);
 
-    // What was masked when the event was refused cannot be read again, and must not be taken for a city.
+    // A value that was masked when the event was rejected is lost, and the mask must not be stored in its place.
     private static string? Text(Fields fields, string name)
     {
         var text = fields.Description(name);
@@ -137,11 +141,11 @@ internal sealed class TraitReader(IReadOnlyCollection<string> kept)
             return text;
         }
 
-        fields.Fail(Reasons.TraitNotKept, name, "not kept of a rejected event: send it again");
+        fields.Fail(Reasons.TraitNotKept, name, "not stored with a rejected event: send it again");
         return null;
     }
 
-    // A year alone may begin with its first day.
+    // A year without a date is treated as 1 January.
     private static DateOnly? EarliestBirth(string text)
     {
         var day = text.Length == 4 ? $"{text}-01-01" : text.Split('T', ' ')[0];

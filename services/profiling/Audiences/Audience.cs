@@ -5,37 +5,42 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>A saved condition.</summary>
+/// <summary>A saved group of customers, defined by a condition.</summary>
 internal sealed record Audience
 {
     public required Guid AudienceId { get; init; }
 
     public required string Name { get; init; }
 
-    /// <summary>What its members are written to for: only those who consented are in.</summary>
+    /// <summary>The purpose for which members are contacted. Only customers who consented to it are members.</summary>
     public required string Purpose { get; init; }
 
-    /// <summary>In the language of docs/reference/rules.md.</summary>
+    /// <summary>The condition, in the language described in docs/reference/rules.md.</summary>
     public required string Condition { get; init; }
 
-    /// <summary>Share of its members that is left alone, to compare the others with: 0 to 0.5.</summary>
+    /// <summary>The share of members held out as a control group, from 0 to 0.5.</summary>
     public double ControlShare { get; init; }
 
     public required string CreatedBy { get; init; }
 
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>When all customers had been looked at; null before. Later moves are announced on the bus.</summary>
+    /// <summary>
+    /// The time at which the initial evaluation of all customers finished, or null until then. Later membership changes
+    /// are published on the bus.
+    /// </summary>
     public DateTimeOffset? FilledAt { get; init; }
 
-    /// <summary>Null while it is followed.</summary>
+    /// <summary>The time at which the audience was retired, or null while it is active.</summary>
     public DateTimeOffset? RetiredAt { get; init; }
 
-    /// <summary>Members, without the control group; null where they were not counted.</summary>
+    /// <summary>The number of members, excluding the control group. Absent if they were not counted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? Size { get; init; }
 
-    /// <summary>Whether a customer belongs to the control group: by a hash, so that it stays so.</summary>
+    /// <summary>
+    /// Returns whether a customer is in the control group. The assignment is a hash, so it is stable.
+    /// </summary>
     public bool IsControl(string customerId)
     {
         if (ControlShare <= 0)

@@ -2,15 +2,15 @@ using Ecom.Contracts.Profiles;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>A customer comes into an audience or goes out of it.</summary>
+/// <summary>A customer entering or leaving an audience.</summary>
 /// <param name="Audience">The audience.</param>
 /// <param name="CustomerId">The customer.</param>
-/// <param name="Enters">Whether in or out.</param>
-/// <param name="Cause">Why: "behaviour", "time", "consent" or "model"; null for imported history.</param>
+/// <param name="Enters">True for entering, false for leaving.</param>
+/// <param name="Cause">The cause: "behaviour", "time", "consent" or "model". Null for imported history.</param>
 internal sealed record AudienceMove(Audience Audience, string CustomerId, bool Enters, string? Cause)
 {
     /// <summary>
-    /// What to announce; null for imported history, while the audience is filled, and of its control group.
+    /// Returns the message to publish. Null for imported history, during the initial fill, and for the control group.
     /// </summary>
     public object? ToMessage(DateTimeOffset now) => (Cause, Audience.FilledAt, Enters) switch
     {

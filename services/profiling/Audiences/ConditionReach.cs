@@ -3,7 +3,7 @@ using Ecom.Rules.Evaluation;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>Whom a condition can take, by itself: somebody, nobody whatever the data, or everybody.</summary>
+/// <summary>The customers that a condition can match regardless of the data: some, nobody or everybody.</summary>
 internal enum Reach
 {
     Some,
@@ -12,9 +12,10 @@ internal enum Reach
 }
 
 /// <summary>
-/// Finds what a condition can take. Where each field is only compared with constants, its answer changes nowhere but at
-/// those constants: trying each of them and its neighbours, in all combinations, tries everything. A condition that
-/// calculates or compares fields with each other, or has too many combinations, counts as one that takes some.
+/// Determines whether a condition is always false or always true. If fields are compared only with constants, the
+/// result can change only at those constants, so testing all combinations of them and their neighbours is exhaustive. A
+/// condition that uses arithmetic, compares fields with each other or has too many combinations is assumed to match
+/// some customers.
 /// </summary>
 internal sealed class ConditionReach
 {
@@ -103,7 +104,7 @@ internal sealed class ConditionReach
         }
     }
 
-    // Customers with orders have a first and a last one, in this order.
+    // A customer with orders has both a first and a last order, in that order.
     private bool IsPossible()
     {
         var (last, first) = (Value(_sinceOrder), Value(_sinceFirstOrder));

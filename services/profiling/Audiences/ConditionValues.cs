@@ -3,27 +3,29 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>The values of a field at which the answer of a condition can change.</summary>
+/// <summary>Finds the values of a field at which the result of a condition can change.</summary>
 internal static class ConditionValues
 {
     private const double Large = 1e9;
     private const string Another = "\u0001another";
 
-    // Countries that hardly any condition names.
+    // Countries that conditions are unlikely to mention.
     private static readonly string[] _uninhabited = ["AQ", "BV", "HM"];
 
-    /// <summary>Numbers that a condition compares a field with: its answer changes nowhere else.</summary>
-    /// <returns>Null if it calculates or compares fields with each other.</returns>
+    /// <summary>
+    /// Returns the numbers that a condition compares a field with. Its result can change only at these.
+    /// </summary>
+    /// <returns>Null if the condition uses arithmetic or compares fields with each other.</returns>
     public static IReadOnlyList<double>? LimitsOf(CompiledRule rule, string field) => rule.Parts.All(IsPlain)
         ? [.. ConstantsFor(rule, field).OfType<NumberLiteral>().Select(number => number.Value)]
         : null;
 
-    /// <summary>Whether a part of a condition calculates nothing and names at most one field.</summary>
+    /// <summary>Returns whether a part of a condition uses no arithmetic and at most one field.</summary>
     public static bool IsPlain(Expression part) =>
         part is not (Arithmetic or Negation or Call { Function: not ("coalesce" or "is_missing") })
         && ValuesIn(part).OfType<FeatureReference>().Count() <= 1;
 
-    /// <summary>The numbers to try for a field: the constants and their neighbours.</summary>
+    /// <summary>Returns the numbers to test for a field: the constants and their neighbours.</summary>
     public static double[] NumbersOf(CompiledRule rule, CustomerField field)
     {
         var constants = ConstantsFor(rule, field.Name).OfType<NumberLiteral>().Select(number => number.Value)
@@ -40,7 +42,7 @@ internal static class ConditionValues
         ];
     }
 
-    /// <summary>The texts to try for a field: the constants, some others, and none.</summary>
+    /// <summary>Returns the strings to test for a field: the constants, a few other values, and null.</summary>
     public static string?[] TextsOf(CompiledRule rule, CustomerField field)
     {
         var constants = ConstantsFor(rule, field.Name).OfType<TextLiteral>().Select(text => text.Value);

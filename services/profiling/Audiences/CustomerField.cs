@@ -7,50 +7,50 @@ internal enum FieldForm
 {
     Number,
 
-    /// <summary>A time, read as the whole days since then.</summary>
+    /// <summary>A timestamp, read as the number of full days since then.</summary>
     DaysSince,
 
     Text,
 
-    /// <summary>A text, read as the number that it may be.</summary>
+    /// <summary>A string, read as a number if it is numeric.</summary>
     NumberInText,
 }
 
-/// <summary>Something about a customer that conditions of audiences can name.</summary>
+/// <summary>A customer attribute that audience conditions can use.</summary>
 internal sealed record CustomerField
 {
     public required string Name { get; init; }
 
-    /// <summary>What it is, for people.</summary>
+    /// <summary>A readable description of the field.</summary>
     public required string Text { get; init; }
 
     public required FieldForm Form { get; init; }
 
     /// <summary>
-    /// Its value in SQL, over <c>p</c> (profiles), <c>g</c> (customer_segments) and <c>s</c> (predictions); <c>{0}</c>
-    /// is <see cref="Of"/>.
+    /// The SQL expression over <c>p</c> (profiles), <c>g</c> (customer_segments) and <c>s</c> (predictions). <c>{0}</c>
+    /// is replaced with <see cref="Of"/>.
     /// </summary>
     public required string Sql { get; init; }
 
-    /// <summary>What it is measured of, or the trait that it reads; null if that is plain.</summary>
+    /// <summary>The name of the interest, event or trait that the field reads, or null if it has no argument.</summary>
     public string? Of { get; init; }
 
-    /// <summary>Whether a text can be a value of it at all.</summary>
+    /// <summary>Returns whether a string is a possible value of the field.</summary>
     public Func<string, bool> Allows { get; init; } = _ => true;
 
-    /// <summary>Lowest value of a number.</summary>
+    /// <summary>The minimum value of a numeric field.</summary>
     public double Lowest { get; init; }
 
-    /// <summary>Highest value of a number.</summary>
+    /// <summary>The maximum value of a numeric field.</summary>
     public double Highest { get; init; } = double.PositiveInfinity;
 
-    /// <summary>Whether only whole numbers occur.</summary>
+    /// <summary>Whether all values are integers.</summary>
     public bool IsWhole { get; init; } = true;
 
-    /// <summary>Whether every customer has one.</summary>
+    /// <summary>Whether every customer has a value.</summary>
     public bool IsAlwaysKnown { get; init; }
 
-    /// <summary>Whether a model gives it, so that it changes with the model.</summary>
+    /// <summary>Whether the value is a prediction, which changes with the model.</summary>
     public bool IsPredicted => Sql.StartsWith("s.", StringComparison.Ordinal)
         || Sql.Contains(" s.", StringComparison.Ordinal);
 

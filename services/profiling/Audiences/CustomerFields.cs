@@ -7,7 +7,7 @@ using Ecom.ServiceDefaults.Tables;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>All fields that conditions can name.</summary>
+/// <summary>All fields that audience conditions can use.</summary>
 internal sealed class CustomerFields
 {
     public const string DaysSinceOrder = "days_since_order";
@@ -48,8 +48,8 @@ internal sealed class CustomerFields
         },
         Word("gender", "female, male or other", "p.gender") with { Allows = _genders.Contains },
         Word("country", "ISO 3166 code, such as \"FR\"", "p.country") with { Allows = IsCountry },
-        Word("region", "as stated", "p.region"),
-        Word("city", "as stated", "p.city"),
+        Word("region", "as provided", "p.region"),
+        Word("city", "as provided", "p.city"),
         Word("segment", $"one of {string.Join(", ", SegmentNames.All)}", "g.segment") with
         {
             Allows = SegmentNames.All.Contains,
@@ -68,20 +68,22 @@ internal sealed class CustomerFields
         {
             IsWhole = false,
         },
-        Number("lifetime_value", "minor units that these bring", "s.lifetime_value"),
+        Number("lifetime_value", "value of those orders, in minor units", "s.lifetime_value"),
         Word("device", "mobile, tablet or desktop: what they use most", "p.interests ->> 'device'") with
         {
             Allows = _devices.Contains,
         },
     ];
 
-    /// <summary>The windows that events are counted over, in days, the longest last.</summary>
+    /// <summary>The windows over which events are counted, in days, in ascending order.</summary>
     public static readonly int[] EventDays = [1, 7, 30, 90, 365];
 
     private readonly CustomerField[] _fields;
 
-    /// <param name="traits">Names of the shop's own traits.</param>
-    /// <param name="conditions">Those that are to be read: what they measure is a field of its own.</param>
+    /// <param name="traits">The names of the shop's custom traits.</param>
+    /// <param name="conditions">
+    /// The conditions to compile. Each interest or event count that they use becomes a field.
+    /// </param>
     public CustomerFields(IEnumerable<string> traits, params IEnumerable<string> conditions)
     {
         var measured = conditions.SelectMany(Measure.In).Distinct().Select(Measured).OfType<CustomerField>();
@@ -94,11 +96,11 @@ internal sealed class CustomerFields
 
     public RuleLanguage Language { get; }
 
-    /// <summary>An interest as a field; what conditions can measure.</summary>
+    /// <summary>Creates the field for the interest in a category or brand.</summary>
     public static CustomerField InterestIn(string name) => new()
     {
         Name = new Measure(Interest, name).Feature,
-        Text = "share of what they like that goes to a category or brand: 0 to 1, below 0 for dislike",
+        Text = "share of their interest that goes to a category or brand: 0 to 1, below 0 for dislike",
         Form = FieldForm.Number,
         Sql = "coalesce(p.interests -> 'categories' ->> {0}, p.interests -> 'brands' ->> {0}, '0')::float8",
         Of = name,
@@ -108,7 +110,7 @@ internal sealed class CustomerFields
         IsAlwaysKnown = true,
     };
 
-    /// <summary>How often an event happened; what conditions can measure.</summary>
+    /// <summary>Creates the field that counts an event over a number of days.</summary>
     public static CustomerField EventsOf(int days, string name) => new()
     {
         Name = new Measure(EventsIn(days), name).Feature,
@@ -152,10 +154,10 @@ internal sealed class CustomerFields
 
     private static string EventsIn(int days) => $"events_{days}d";
 
-    /// <summary>A trait of the shop's own, as text and as a number.</summary>
+    /// <summary>Returns the text and number fields for one of the shop's custom traits.</summary>
     private static CustomerField[] OfTrait(string trait) =>
     [
-        Word($"trait_{trait}", "own trait, as text", "p.traits ->> {0}") with { Of = trait },
+        Word($"trait_{trait}", "custom trait, as text", "p.traits ->> {0}") with { Of = trait },
         new()
         {
             Name = $"number_{trait}",
@@ -181,7 +183,7 @@ internal sealed class CustomerFields
         new() { Name = name, Text = text, Form = FieldForm.Text, Sql = sql };
 
     private static CustomerField Days(string name, string since, string sql) =>
-        new() { Name = name, Text = $"whole days since {since}", Form = FieldForm.DaysSince, Sql = sql };
+        new() { Name = name, Text = $"full days since {since}", Form = FieldForm.DaysSince, Sql = sql };
 
     private static bool IsCountry(string text) => Countries.Code(text) == text;
 }

@@ -3,7 +3,7 @@ using Ecom.Rules.Evaluation;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>The audiences of one moment, ready to judge customers.</summary>
+/// <summary>A snapshot of the active audiences with their compiled conditions.</summary>
 internal sealed class FollowedAudiences
 {
     private readonly Audience[] _audiences;
@@ -23,16 +23,16 @@ internal sealed class FollowedAudiences
         Values = new CustomerValues(Fields, _rules.SelectMany(rule => rule.Features));
     }
 
-    /// <summary>What their conditions can name.</summary>
+    /// <summary>The fields available to the conditions.</summary>
     public CustomerFields Fields { get; }
 
-    /// <summary>What their conditions do name.</summary>
+    /// <summary>The fields that the conditions actually use.</summary>
     public CustomerValues Values { get; }
 
     /// <summary>The audiences with their conditions.</summary>
     public IEnumerable<(Audience Audience, CompiledRule Rule)> All => _audiences.Zip(_rules);
 
-    /// <summary>Those that predictions have a part in.</summary>
+    /// <summary>The audiences whose conditions use predictions.</summary>
     public IEnumerable<(Audience Audience, CompiledRule Rule)> Predicted
     {
         get
@@ -43,7 +43,8 @@ internal sealed class FollowedAudiences
     }
 
     /// <summary>
-    /// Fields that count days, each with the days at which a condition may change its answer; null if it may at any.
+    /// The "days since" fields in use, each with the day counts at which a condition's result can change, or null if it
+    /// can change on any day.
     /// </summary>
     public IEnumerable<(CustomerField Field, int[]? Days)> Counted => Fields.All
         .Where(one => one.Form == FieldForm.DaysSince)
@@ -51,14 +52,14 @@ internal sealed class FollowedAudiences
         .Where(one => one.Rules.Length > 0)
         .Select(one => (one.Field, DaysOf(one.Field, one.Rules)));
 
-    /// <summary>Whether they are those of another moment too.</summary>
+    /// <summary>Returns whether the snapshot has exactly these audiences and traits.</summary>
     public bool Are(Audience[] audiences, string[] traits) =>
         _traits.SequenceEqual(traits) && _audiences.SequenceEqual(audiences);
 
-    /// <summary>Which audiences a customer comes into or goes out of.</summary>
-    /// <param name="change">The customer as they are now.</param>
-    /// <param name="values">What conditions name of them.</param>
-    /// <param name="members">Who is in which audience, so far.</param>
+    /// <summary>Returns the audiences that a customer enters or leaves.</summary>
+    /// <param name="change">The customer's profile change.</param>
+    /// <param name="values">The customer's values for the fields in use.</param>
+    /// <param name="members">The current memberships.</param>
     public IEnumerable<AudienceMove> Follow(
         ProfileChange change, FeatureVector values, IReadOnlySet<(Guid AudienceId, string CustomerId)> members)
     {
@@ -77,7 +78,7 @@ internal sealed class FollowedAudiences
         return moves;
     }
 
-    // Of "> 60" it is the 61st day, of ">= 60" the 60th.
+    // For "> 60" the result changes on day 61, and for ">= 60" on day 60.
     private static int[]? DaysOf(CustomerField field, CompiledRule[] rules)
     {
         var limits = Array.ConvertAll(rules, rule => ConditionValues.LimitsOf(rule, field.Name));

@@ -2,16 +2,16 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>What to offer customers next: the first products that recommendation gives for e-mails.</summary>
+/// <summary>Gets the products to offer a customer next, from the recommendation service's e-mail placement.</summary>
 internal sealed class NextProducts(IHttpClientFactory clients)
 {
-    /// <summary>The service that is asked, as the configuration names it.</summary>
+    /// <summary>The name of the service in the configuration.</summary>
     public const string Service = "Recommendation";
 
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(2);
 
-    /// <summary>Products that a person looks at, not the customer: no metric counts them as shown.</summary>
-    /// <returns>Null if recommendation does not answer in time.</returns>
+    /// <summary>Returns products for a staff preview, which metrics do not count as impressions.</summary>
+    /// <returns>Null if the recommendation service does not respond in time.</returns>
     public async Task<IReadOnlyList<NextProduct>?> TryPreviewAsync(
         string customerId, int count, CancellationToken cancellation)
     {
@@ -24,14 +24,14 @@ internal sealed class NextProducts(IHttpClientFactory clients)
         catch (Exception error) when (error is not InvalidOperationException
             && !cancellation.IsCancellationRequested)
         {
-            // It is down, too slow, or was so often that it is not asked for a while.
+            // The service is down or too slow, or its circuit breaker is open.
             return null;
         }
     }
 
-    /// <summary>The product for an e-mail, with the id that clicks are credited by.</summary>
+    /// <summary>Returns the product for an e-mail, with the id used to attribute clicks.</summary>
     /// <returns>Null if there is nothing to offer.</returns>
-    /// <exception cref="HttpRequestException">Recommendation does not answer.</exception>
+    /// <exception cref="HttpRequestException">The recommendation service does not respond.</exception>
     public async Task<NextProduct?> FindAsync(string customerId, CancellationToken cancellation)
     {
         var answer = await AskAsync(customerId, "&count=1", cancellation);
@@ -48,17 +48,17 @@ internal sealed class NextProducts(IHttpClientFactory clients)
 }
 
 /// <summary>A product to offer to a customer.</summary>
-/// <param name="ProductId">The product.</param>
-/// <param name="Name">Its name; null if the catalogue does not tell.</param>
-/// <param name="Reason">Why this one.</param>
+/// <param name="ProductId">The product id.</param>
+/// <param name="Name">The product name, or null if the catalogue has none.</param>
+/// <param name="Reason">The reason for offering the product.</param>
 internal sealed record NextProduct(string ProductId, string? Name, ReasonToOffer Reason)
 {
-    /// <summary>Send it back with clicks, as recommendation_id; absent if nobody is shown the product.</summary>
+    /// <summary>The id to send back with clicks as recommendation_id. Absent in previews.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? RecommendationId { get; init; }
 }
 
-/// <summary>Why a product is offered.</summary>
-/// <param name="Code">For programs, "because_you_bought" for example.</param>
-/// <param name="Text">For people.</param>
+/// <summary>The reason for offering a product.</summary>
+/// <param name="Code">A machine-readable code, such as "because_you_bought".</param>
+/// <param name="Text">A readable explanation.</param>
 internal sealed record ReasonToOffer(string Code, string Text);

@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.Profiling.Consumers;
 
-/// <summary>Counts the shop's own events, so that audiences can name them.</summary>
+/// <summary>Counts the shop's custom events, so that audiences can use them.</summary>
 [Gathered]
 internal sealed class CustomEventsRecordedConsumer(CustomerHistory history) : IConsumer<CustomEventsRecorded>
 {

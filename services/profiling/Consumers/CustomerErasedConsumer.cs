@@ -4,7 +4,7 @@ using MassTransit;
 
 namespace Ecom.Profiling.Consumers;
 
-/// <summary>Forgets a customer. Idempotent: deleting again deletes nothing.</summary>
+/// <summary>Erases a customer's data. Idempotent: a repeated erasure has no effect.</summary>
 internal sealed class CustomerErasedConsumer(Erasure erasure, ProfileCache cache) : IConsumer<CustomerErased>
 {
     public async Task Consume(ConsumeContext<CustomerErased> context)

@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.Profiling.Consumers;
 
-/// <summary>Keeps country and age of the account, and which browser is the customer's.</summary>
+/// <summary>Stores the account's country and age, and links the browser to the customer.</summary>
 [Gathered(InBundles = true)]
 internal sealed class CustomerIdentifiedConsumer(CustomerHistory history) : IConsumer<CustomerIdentified>
 {

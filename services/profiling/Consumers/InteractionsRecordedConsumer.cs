@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Profiling.Consumers;
 
-/// <summary>Counts what people look at, signed in or not. Robots do not count.</summary>
+/// <summary>Records the interactions of both signed-in and anonymous visitors, ignoring bots.</summary>
 [Gathered]
 internal sealed class InteractionsRecordedConsumer(CustomerHistory history) : IConsumer<InteractionsRecorded>
 {

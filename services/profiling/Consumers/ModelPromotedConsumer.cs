@@ -6,8 +6,8 @@ using MassTransit;
 namespace Ecom.Profiling.Consumers;
 
 /// <summary>
-/// Takes over promoted models; of another segmentation the profile job assigns every customer. Idempotent: the newest
-/// wins.
+/// Adopts promoted models. After a new segmentation, the profile job reassigns every customer. Idempotent: the newest
+/// message wins.
 /// </summary>
 internal sealed class ModelPromotedConsumer(SegmentStore segments, PredictionStore predictions)
     : IConsumer<ModelPromoted>

@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.Profiling.Consumers;
 
-/// <summary>Takes a void order out of profile and baskets, whichever message comes first.</summary>
+/// <summary>Removes a cancelled order from profiles and baskets, whichever message arrives first.</summary>
 [Gathered]
 internal sealed class OrderCancelledConsumer(CustomerHistory history) : IConsumer<OrderCancelled>
 {

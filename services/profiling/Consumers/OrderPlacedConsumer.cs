@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.Profiling.Consumers;
 
-/// <summary>Keeps orders and baskets; robots count nothing.</summary>
+/// <summary>Stores orders and baskets, ignoring bots.</summary>
 [Gathered(InBundles = true)]
 internal sealed class OrderPlacedConsumer(CustomerHistory history) : IConsumer<OrderPlaced>
 {

@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.Profiling.Consumers;
 
-/// <summary>Keeps refunds.</summary>
+/// <summary>Stores refunds.</summary>
 [Gathered]
 internal sealed class OrderRefundedConsumer(CustomerHistory history) : IConsumer<OrderRefunded>
 {

@@ -4,7 +4,7 @@ using MassTransit;
 
 namespace Ecom.Profiling.Consumers;
 
-/// <summary>Keeps what a product is, for rules and interests. Idempotent: the highest version wins.</summary>
+/// <summary>Stores product details for association rules and interests. Idempotent: the highest version wins.</summary>
 internal sealed class ProductChangedConsumer(InterestStore interests) : IConsumer<ProductChanged>
 {
     public Task Consume(ConsumeContext<ProductChanged> context) =>

@@ -4,36 +4,36 @@ using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>Whom a condition takes today.</summary>
+/// <summary>The customers that a condition currently matches.</summary>
 internal sealed record AudiencePreviewAnswer
 {
     /// <summary>The number of consenting customers who match the condition.</summary>
     public required long Size { get; init; }
 
-    /// <summary>Customers who consented to the purpose: nobody else is ever in.</summary>
+    /// <summary>The number of customers who consented to the purpose. Only they can be members.</summary>
     public required long Consenting { get; init; }
 
-    /// <summary>Up to 10 of them.</summary>
+    /// <summary>Up to 10 matching customers.</summary>
     public required IReadOnlyList<AudienceMember> Sample { get; init; }
 
-    /// <summary>What may not be meant so.</summary>
+    /// <summary>Warnings about possible mistakes in the condition.</summary>
     public required IReadOnlyList<string> Notes { get; init; }
 }
 
-/// <summary>An audience that was saved.</summary>
-/// <param name="Audience">It.</param>
-/// <param name="Notes">What may not be meant so.</param>
+/// <summary>The result of saving an audience.</summary>
+/// <param name="Audience">The saved audience.</param>
+/// <param name="Notes">Warnings about possible mistakes in the condition.</param>
 internal sealed record AudienceSaved(Audience Audience, IReadOnlyList<string> Notes);
 
-/// <summary>A page of a list.</summary>
-/// <param name="Items">In the order of ids.</param>
-/// <param name="Next">Cursor of the next page; null for the last.</param>
+/// <summary>One page of a list.</summary>
+/// <param name="Items">The items, ordered by id.</param>
+/// <param name="Next">The cursor of the next page, or null on the last page.</param>
 internal sealed record Page<TItem>(IReadOnlyList<TItem> Items, string? Next);
 
-/// <summary>Something that conditions can name.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Type">"number" or "text".</param>
-/// <param name="Text">What it is.</param>
+/// <summary>A field that audience conditions can use.</summary>
+/// <param name="Name">The field name.</param>
+/// <param name="Type">The type: "number" or "text".</param>
+/// <param name="Text">A description of the field.</param>
 internal sealed record FieldAnswer(string Name, string Type, string Text);
 
 /// <summary>A customer in an audience.</summary>
@@ -41,7 +41,7 @@ internal sealed record AudienceMember
 {
     public required string CustomerId { get; init; }
 
-    /// <summary>Null for a customer who would come in.</summary>
+    /// <summary>The time at which the customer entered the audience. Null in a preview.</summary>
     public DateTimeOffset? EnteredAt { get; init; }
 
     public string? Country { get; init; }
@@ -60,14 +60,14 @@ internal sealed record AudienceMember
     /// <summary>The number of orders that were not cancelled.</summary>
     public required int Orders { get; init; }
 
-    /// <summary>Minor units of the base currency, after refunds.</summary>
+    /// <summary>The total spend after refunds, in minor units of the base currency.</summary>
     public required long Spent { get; init; }
 
     public DateTimeOffset? LastOrderAt { get; init; }
 
     public DateTimeOffset? LastSeenAt { get; init; }
 
-    /// <summary>What to offer; absent unless it was asked for.</summary>
+    /// <summary>The product to offer. Present only if it was requested.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NextProduct? NextProduct { get; init; }
 

@@ -14,7 +14,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>Audiences: try a condition, save it, see who is in.</summary>
+/// <summary>The endpoints for previewing, saving and exporting audiences.</summary>
 internal static class AudienceEndpoints
 {
     private const int LongestPage = 1_000;
@@ -193,7 +193,7 @@ internal static class AudienceEndpoints
             return Unknown();
         }
 
-        // Known before the first line is sent: later, only a cut connection tells.
+        // Check before the first line is sent. After that, a failure can only abort the connection.
         if (nextProduct && await products.TryPreviewAsync(customerId: "", 1, cancellation) is null)
         {
             return TypedResults.Problem(
@@ -269,7 +269,7 @@ internal static class AudienceEndpoints
             {
                 notes.Add(StandardEvents.Find(asked)?.Kind is nameof(PaymentAttempted) or nameof(PaymentDisputed)
                     ? $"Audiences cannot count \"{asked}\": profiling receives no payments, so it is always 0."
-                    : $"No event \"{asked}\" has come in the last year: names must match exactly.");
+                    : $"No event \"{asked}\" was received in the last year: names must match exactly.");
             }
             else if (what == CustomerFields.Interest && !await store.IsSoldAsync(asked, cancellation))
             {

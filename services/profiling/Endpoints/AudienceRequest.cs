@@ -5,17 +5,17 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>A condition for a purpose, to try or to save.</summary>
+/// <summary>A request to preview or save an audience.</summary>
 /// <example>
 /// {"name": "Lapsed customers", "purpose": "marketing", "condition": "orders >= 2 and days_inactive >= 60",
 ///  "controlShare": 0.1}
 /// </example>
 internal sealed record AudienceRequest
 {
-    /// <summary>1–100 characters, unique among audiences that are followed; not needed to try one.</summary>
+    /// <summary>The name, 1–100 characters, unique among active audiences. It is not required for a preview.</summary>
     public string? Name { get; init; }
 
-    /// <summary>What its members are written to for; only those who consented are in.</summary>
+    /// <summary>The purpose for which members are contacted. Only customers who consented to it are members.</summary>
     [Required]
     public string? Purpose { get; init; }
 
@@ -24,11 +24,11 @@ internal sealed record AudienceRequest
     public string? Condition { get; init; }
 
     /// <summary>
-    /// Share of the members that stays out of lists and messages, to compare the others with: 0, the default, to 0.5.
+    /// The share of members held out of lists and messages as a control group, from 0 to 0.5. The default is 0.
     /// </summary>
     public double ControlShare { get; init; }
 
-    /// <summary>What is wrong, by field; empty if nothing.</summary>
+    /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
     public Dictionary<string, string[]> Problems(CustomerFields fields, bool needsName, out CheckedCondition? right)
     {
         var purpose = CleanText.Clean(Purpose)?.ToLowerInvariant();
@@ -89,9 +89,9 @@ internal sealed record AudienceRequest
     }
 }
 
-/// <summary>A condition that can be followed.</summary>
-/// <param name="Purpose">Clean, in lower case.</param>
-/// <param name="Text">As written.</param>
-/// <param name="Rule">Compiled.</param>
-/// <param name="TakesEverybody">Whether it holds whatever customers do.</param>
+/// <summary>A validated audience condition.</summary>
+/// <param name="Purpose">The normalized, lower-case purpose.</param>
+/// <param name="Text">The condition as written.</param>
+/// <param name="Rule">The compiled condition.</param>
+/// <param name="TakesEverybody">Whether the condition is always true.</param>
 internal sealed record CheckedCondition(string Purpose, string Text, CompiledRule Rule, bool TakesEverybody);

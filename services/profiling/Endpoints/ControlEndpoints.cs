@@ -6,10 +6,10 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>What it brought to write to an audience.</summary>
+/// <summary>The endpoint that compares an audience's members with its control group.</summary>
 internal static class ControlEndpoints
 {
-    // Below that, one large order moves the mean more than any campaign.
+    // With fewer customers, one large order moves the mean more than any campaign.
     private const int FewestCustomers = 30;
     private const double Width = 1.96;
 
@@ -61,7 +61,7 @@ internal static class ControlEndpoints
             return $"Too few to compare: each group needs {FewestCustomers} customers.";
         }
 
-        // Only the total counts: a minimum for the control group's own buyers would hide the strongest campaigns.
+        // Only the total is checked, because a minimum for the control group alone would hide the strongest campaigns.
         var buyers = members.Buyers + control.Buyers;
         var needed = (long)Math.Ceiling(
             MinExpectedBuyers * (members.Customers + control.Customers)
@@ -71,28 +71,31 @@ internal static class ControlEndpoints
             : null;
     }
 
-    /// <summary>Both groups, and what members did more than the control group.</summary>
+    /// <summary>The results of the members and the control group, and the differences between them.</summary>
     internal sealed record GroupComparison
     {
         public required GroupAnswer Members { get; init; }
 
         public required GroupAnswer Control { get; init; }
 
-        /// <summary>Orders a customer; null for too few customers or buyers.</summary>
+        /// <summary>The difference in orders per customer. Null if there are too few customers or buyers.</summary>
         public required Difference? Orders { get; init; }
 
-        /// <summary>Money a customer, minor units of the base currency; null if orders is.</summary>
+        /// <summary>
+        /// The difference in spend per customer, in minor units of the base currency. Null if there are too few
+        /// customers or buyers.
+        /// </summary>
         public required Difference? Spent { get; init; }
 
-        /// <summary>Why nothing is compared; null if it is.</summary>
+        /// <summary>The reason why the groups were not compared, or null if they were.</summary>
         public required string? Note { get; init; }
     }
 
-    /// <summary>A group since its customers came in.</summary>
-    /// <param name="Customers">How many came in, whether they are still in or not.</param>
-    /// <param name="OrdersEach">Orders of one in the mean.</param>
-    /// <param name="SpentEach">Mean spend, after refunds.</param>
-    /// <param name="Buyers">Customers with at least one order.</param>
+    /// <summary>The results of a group since its customers entered the audience.</summary>
+    /// <param name="Customers">The number of customers who entered, including those who have left since.</param>
+    /// <param name="OrdersEach">The mean number of orders per customer.</param>
+    /// <param name="SpentEach">The mean spend per customer after refunds, in minor units of the base currency.</param>
+    /// <param name="Buyers">The number of customers with at least one order.</param>
     internal sealed record GroupAnswer(int Customers, double OrdersEach, double SpentEach, int Buyers)
     {
         public static GroupAnswer Of(GroupResult? group) => group is null
@@ -100,11 +103,13 @@ internal static class ControlEndpoints
             : new GroupAnswer(group.Customers, Math.Round(group.Orders, 4), Math.Round(group.Spent), group.Buyers);
     }
 
-    /// <summary>What members have above the control group.</summary>
+    /// <summary>The members' mean minus the control group's mean.</summary>
     /// <param name="Value">The difference.</param>
-    /// <param name="From">Lower end of its 95 % interval.</param>
-    /// <param name="To">Upper end.</param>
-    /// <param name="IsCertain">Whether it is more than chance: 0 is not in the interval.</param>
+    /// <param name="From">The lower bound of the 95% confidence interval.</param>
+    /// <param name="To">The upper bound of the 95% confidence interval.</param>
+    /// <param name="IsCertain">
+    /// Whether the difference is statistically significant: the interval does not contain 0.
+    /// </param>
     internal sealed record Difference(double Value, double From, double To, bool IsCertain)
     {
         public static Difference Of(

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>Gives a customer what is held about them here.</summary>
+/// <summary>The endpoint that exports the data stored about a customer.</summary>
 internal static class ExportEndpoints
 {
     public static void MapExport(this IEndpointRouteBuilder app) =>
@@ -38,9 +38,11 @@ internal static class ExportEndpoints
     }
 }
 
-/// <summary>What is held about a customer.</summary>
-/// <param name="Profile">Who they are, with interests and predictions.</param>
-/// <param name="Audiences">Those that they are in.</param>
-/// <param name="Products">What they looked at, put into the cart or rated, heaviest first.</param>
+/// <summary>The data stored about a customer.</summary>
+/// <param name="Profile">The customer's profile, with interests and predictions.</param>
+/// <param name="Audiences">The audiences that the customer belongs to.</param>
+/// <param name="Products">
+/// The products that the customer viewed, added to the cart or rated, highest weight first.
+/// </param>
 internal sealed record CustomerExport(
     CustomerProfile Profile, IReadOnlyList<HeldAudience> Audiences, IReadOnlyList<HeldProduct> Products);

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>Customers by age, gender, place, segment, orders or money.</summary>
+/// <summary>The report that groups customers by age, gender, location, segment, orders or spend.</summary>
 internal static class GroupReport
 {
     private const int MostNames = 3;

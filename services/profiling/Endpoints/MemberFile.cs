@@ -3,9 +3,9 @@ using Ecom.ServiceDefaults.Http;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>Streams members as a CSV file that spreadsheets open.</summary>
+/// <summary>Streams audience members as a CSV file for spreadsheets.</summary>
 /// <param name="members">The members.</param>
-/// <param name="hasProducts">Whether each comes with a product to offer.</param>
+/// <param name="hasProducts">Whether to include a product to offer for each member.</param>
 internal sealed class MemberFile(IAsyncEnumerable<AudienceMember> members, bool hasProducts) : IResult
 {
     private static readonly (string Header, Func<AudienceMember, object?> Value)[] _columns =
@@ -38,7 +38,7 @@ internal sealed class MemberFile(IAsyncEnumerable<AudienceMember> members, bool 
 
         var columns = hasProducts ? [.. _columns, .. _ofProducts] : _columns;
 
-        // Spreadsheets take a file without a mark for one in the machine's old code page.
+        // Without a byte order mark, spreadsheets read the file in the machine's legacy code page.
         await using var text = new StreamWriter(httpContext.Response.Body, new UTF8Encoding(true), leaveOpen: true);
         await text.WriteAsync(string.Join(',', columns.Select(column => column.Header)) + "\r\n");
         await foreach (var member in members.WithCancellation(httpContext.RequestAborted))

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>The answer while no model serves: either none was trained, or it cannot be loaded.</summary>
+/// <summary>Creates the response for a model that has not been trained or cannot be loaded.</summary>
 internal static class MissingModel
 {
     public static ProblemHttpResult Of(CurrentSegments current) => Answer(

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>How customers move between segments.</summary>
+/// <summary>The report on how customers move between segments.</summary>
 internal static class MovementReport
 {
     private const int MostDays = 365;
@@ -66,7 +66,7 @@ internal static class MovementReport
         ("to", row => row.To),
         ("customers", row => row.Customers));
 
-    // All periods together.
+    // The chart sums all periods.
     private static string Draw(IReadOnlyList<SegmentMovement> rows, IReadOnlyList<Segment> all, int days)
     {
         string[] segments = [.. all.Select(segment => segment.Name)];
@@ -91,11 +91,13 @@ internal static class MovementReport
     }
 }
 
-/// <summary>Customers by their segments at the start and at the end of a period.</summary>
-/// <param name="Start">When it started.</param>
-/// <param name="End">When it ended.</param>
-/// <param name="From">The segment at the start; null for those who had not ordered yet.</param>
+/// <summary>
+/// The number of customers who were in one segment at the start of a period and in another, or the same, at its end.
+/// </summary>
+/// <param name="Start">The start of the period.</param>
+/// <param name="End">The end of the period.</param>
+/// <param name="From">The segment at the start, or null for customers who had not ordered yet.</param>
 /// <param name="To">The segment at the end.</param>
-/// <param name="Customers">How many they are.</param>
+/// <param name="Customers">The number of customers.</param>
 internal sealed record SegmentMovement(
     DateTimeOffset Start, DateTimeOffset End, string? From, string To, int Customers);

@@ -7,7 +7,10 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>What a customer will do, computed on request from all that has arrived.</summary>
+/// <summary>
+/// The endpoints for purchase and lifetime predictions. A single customer's are computed on request from the latest
+/// data.
+/// </summary>
 internal static class PredictionEndpoints
 {
     private const int LongestPage = 10_000;
@@ -80,7 +83,7 @@ internal static class PredictionEndpoints
         {
             return TypedResults.Problem(
                 title: "No lifetime model",
-                detail: current.Last?.LifetimeFault ?? "It is made within a minute of the first start.",
+                detail: current.Last?.LifetimeFault ?? "It is fitted within a minute of the first start.",
                 statusCode: StatusCodes.Status404NotFound);
         }
 
@@ -119,23 +122,23 @@ internal static class PredictionEndpoints
     }
 }
 
-/// <summary>What a lifetime model expects of a customer within a year.</summary>
-/// <param name="CustomerId">The customer.</param>
-/// <param name="Model">"MBG/NBD", with Gamma-Gamma for money.</param>
-/// <param name="At">When it was predicted.</param>
-/// <param name="ExpectedOrders">Days with an order.</param>
-/// <param name="Value">What they bring, minor units of the base currency.</param>
-/// <param name="Active">Probability that the customer has not left for good.</param>
+/// <summary>The lifetime model's prediction for a customer over the next year.</summary>
+/// <param name="CustomerId">The customer id.</param>
+/// <param name="Model">The name of the model: "MBG/NBD", with Gamma-Gamma for spend.</param>
+/// <param name="At">The time of the prediction.</param>
+/// <param name="ExpectedOrders">The expected number of days with an order.</param>
+/// <param name="Value">The expected value of those orders, in minor units of the base currency.</param>
+/// <param name="Active">The probability that the customer has not churned.</param>
 internal sealed record LifetimeAnswer(
     string CustomerId, string Model, DateTimeOffset At, double ExpectedOrders, long Value, double Active);
 
-/// <summary>Something that speaks for an order, or against it.</summary>
-/// <param name="What">For example "days since the last order".</param>
-/// <param name="Value">This customer's value.</param>
-/// <param name="Makes">An order "more likely" or "less likely" than that of an ordinary customer.</param>
+/// <summary>A factor that makes an order more or less likely.</summary>
+/// <param name="What">The factor, such as "days since the last order".</param>
+/// <param name="Value">The customer's value for the factor.</param>
+/// <param name="Makes">Whether it makes an order "more likely" or "less likely" than for a typical customer.</param>
 internal sealed record PredictionReason(string What, double Value, string Makes);
 
-/// <summary>What a customer will do. Money is in minor units of the base currency.</summary>
+/// <summary>The purchase predictions for a customer. Amounts are in minor units of the base currency.</summary>
 internal sealed record PredictionAnswer
 {
     public required string CustomerId { get; init; }
@@ -145,25 +148,25 @@ internal sealed record PredictionAnswer
 
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>Probability of an order within 30 days.</summary>
+    /// <summary>The probability of an order within 30 days.</summary>
     public required double BuysWithin30Days { get; init; }
 
-    /// <summary>Probability of an order within 90 days.</summary>
+    /// <summary>The probability of an order within 90 days.</summary>
     public required double BuysWithin90Days { get; init; }
 
-    /// <summary>Probability that no order comes within 90 days.</summary>
+    /// <summary>The probability of no order within 90 days.</summary>
     public required double Leaves { get; init; }
 
-    /// <summary>As likely sooner as later comes the next order; null if that is beyond two years.</summary>
+    /// <summary>The median date of the next order, or null if it is more than two years away.</summary>
     public required DateOnly? NextOrder { get; init; }
 
-    /// <summary>What customers like this one spend in 90 days on average: for sums over many.</summary>
+    /// <summary>The expected (mean) spend over 90 days, in minor units. Use it to sum over many customers.</summary>
     public required long ExpectedSpend { get; init; }
 
-    /// <summary>This customer spends as likely more as less in 90 days; 0 if probably nothing.</summary>
+    /// <summary>The median spend over 90 days, in minor units. It is 0 if an order is unlikely.</summary>
     public required long TypicalSpend { get; init; }
 
-    /// <summary>What weighs most in whether an order comes, the heaviest first.</summary>
+    /// <summary>The factors that most affect the probability of an order, strongest first.</summary>
     public required IReadOnlyList<PredictionReason> Reasons { get; init; }
 
     public static PredictionAnswer From(

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>Who customers are.</summary>
+/// <summary>The endpoints for customer profiles and segments.</summary>
 internal static class ProfileEndpoints
 {
     private const int LongestPage = 1_000;
@@ -49,7 +49,8 @@ internal static class ProfileEndpoints
                 new Dictionary<string, string[]> { ["nextProducts"] = [$"Must be between 0 and {MostProducts}."] });
         }
 
-        // Not in Redis: never made yet, or Redis is down or was lost. The tables know, and Redis gets it back.
+        // On a cache miss (not built yet, or Redis is down or lost its data), read the profile from the tables. Redis
+        // is refilled later.
         var known = await cache.TryFindAsync(customerId)
             ?? (await profiles.FindAsync(customerId, cancellation) is { } found ? ProfileJson.Of(found) : null);
         if (known is null)
@@ -73,7 +74,7 @@ internal static class ProfileEndpoints
             return MissingModel.Of(current);
         }
 
-        // Before the sizes: when nobody waits, they are complete.
+        // Read before the sizes, so that the sizes are complete if no customer is waiting.
         var waiting = await store.CountWaitingAsync(served.Version, cancellation);
         var sizes = await store.CountAsync(cancellation);
         return TypedResults.Ok(new SegmentsAnswer
@@ -116,7 +117,7 @@ internal static class ProfileEndpoints
         return TypedResults.Ok(customers);
     }
 
-    // Centres are z-scores of log1p.
+    // Centroids are z-scores of log1p values.
     private static double Natural(ServedSegments served, double[] centroid, int dimension)
     {
         var scaling = served.Model.Scaling;
@@ -125,19 +126,19 @@ internal static class ProfileEndpoints
     }
 }
 
-/// <summary>The segmentation that serves.</summary>
+/// <summary>The segmentation currently in use.</summary>
 internal sealed record SegmentsAnswer
 {
     /// <summary>The version of the model.</summary>
     public required int ModelVersion { get; init; }
 
-    /// <summary>Customers whose segment is about to be assigned.</summary>
+    /// <summary>The number of customers who are waiting for a segment to be assigned.</summary>
     public required long CustomersWaiting { get; init; }
 
     public required IReadOnlyList<SegmentAnswer> Segments { get; init; }
 }
 
-/// <summary>A segment and its centre.</summary>
+/// <summary>A segment with its size and typical values.</summary>
 internal sealed record SegmentAnswer
 {
     public required string Name { get; init; }
@@ -151,6 +152,6 @@ internal sealed record SegmentAnswer
     /// <summary>The number of orders, at the centre of the segment.</summary>
     public required double TypicalOrders { get; init; }
 
-    /// <summary>Minor units of the base currency.</summary>
+    /// <summary>The typical spend, in minor units of the base currency.</summary>
     public required double TypicalSpent { get; init; }
 }

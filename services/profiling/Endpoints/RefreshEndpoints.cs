@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>Makes every profile in Redis again from the tables.</summary>
+/// <summary>The endpoints for rebuilding every profile in Redis from the tables.</summary>
 internal static class RefreshEndpoints
 {
     public static void MapRefresh(this IEndpointRouteBuilder app)

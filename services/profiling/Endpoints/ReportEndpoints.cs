@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Ecom.Profiling.Endpoints;
 
 /// <summary>
-/// Reports for marketing: returning customers, value of segments, products that bring customers back.
+/// The marketing reports: returning customers, segment value, and products that lead to repeat orders.
 /// </summary>
 internal static class ReportEndpoints
 {
@@ -107,8 +107,8 @@ internal static class ReportEndpoints
         TypedResults.ValidationProblem(new Dictionary<string, string[]> { ["query"] = [problem] });
 }
 
-/// <summary>What a second order begins with.</summary>
-/// <param name="Customers">Customers whose first order is long enough ago.</param>
-/// <param name="Again">Those of them who ordered again in time.</param>
-/// <param name="Products">Products of first orders, those that lead to a second one most often first.</param>
+/// <summary>The report on which products in a first order lead to a second order.</summary>
+/// <param name="Customers">The number of customers whose first order is old enough to be included.</param>
+/// <param name="Again">The number of those customers who ordered again within the period.</param>
+/// <param name="Products">The products of first orders, highest repeat rate first.</param>
 internal sealed record SecondOrdersAnswer(int Customers, int Again, IReadOnlyList<SecondOrder> Products);

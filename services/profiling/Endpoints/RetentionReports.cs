@@ -6,7 +6,9 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>Whether customers come back: by cohort, and by recency and frequency; also as heat maps.</summary>
+/// <summary>
+/// The retention reports by cohort and by recency and frequency, which are also available as heat maps.
+/// </summary>
 internal static class RetentionReports
 {
     private const int MostPeriods = 60;
@@ -109,9 +111,9 @@ internal static class RetentionReports
     private static ContentHttpResult Picture(string svg) => TypedResults.Text(svg, "image/svg+xml");
 }
 
-/// <summary>Customers by recency and frequency.</summary>
-/// <param name="Recencies">Days since the last order of each row.</param>
-/// <param name="Frequencies">Orders of each column.</param>
-/// <param name="Cells">Those with customers.</param>
+/// <summary>Customer counts by recency and frequency.</summary>
+/// <param name="Recencies">The row labels: ranges of days since the last order.</param>
+/// <param name="Frequencies">The column labels: ranges of the number of orders.</param>
+/// <param name="Cells">The cells that have customers.</param>
 internal sealed record GridAnswer(
     IReadOnlyList<string> Recencies, IReadOnlyList<string> Frequencies, IReadOnlyList<GridCell> Cells);

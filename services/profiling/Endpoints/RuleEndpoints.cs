@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>What is bought together.</summary>
+/// <summary>The endpoints for association rules, which describe what is bought together.</summary>
 internal static class RuleEndpoints
 {
     private const int LongestPage = 500;
@@ -85,45 +85,47 @@ internal static class RuleEndpoints
         TypedResults.ValidationProblem(new Dictionary<string, string[]> { ["query"] = [text] });
 }
 
-/// <summary>A rule with the names of its products or categories.</summary>
+/// <summary>An association rule with the names of its products or categories.</summary>
 internal sealed record RuleAnswer
 {
-    /// <summary>Products of the left side, or the path of a category: "Home / Lights".</summary>
+    /// <summary>The antecedent: product ids, or a category path such as "Home / Lights".</summary>
     public required IReadOnlyList<string> From { get; init; }
 
     public required IReadOnlyList<string> FromNames { get; init; }
 
-    /// <summary>The product or category of the right side.</summary>
+    /// <summary>The consequent: a product id or a category path.</summary>
     public required string To { get; init; }
 
     public required string ToName { get; init; }
 
-    /// <summary>Share of all baskets, or of the segment's, with both sides.</summary>
+    /// <summary>The share of all baskets, or of the segment's baskets, that contain both sides.</summary>
     public required double Support { get; init; }
 
-    /// <summary>Share of the baskets with the left side that hold the right side too.</summary>
+    /// <summary>The share of the baskets with the antecedent that also contain the consequent.</summary>
     public required double Confidence { get; init; }
 
-    /// <summary>How many times chance.</summary>
+    /// <summary>How many times more often both sides occur together than expected by chance.</summary>
     public required double Lift { get; init; }
 
-    /// <summary>Baskets with both sides.</summary>
+    /// <summary>The number of baskets that contain both sides.</summary>
     public required int Baskets { get; init; }
 
-    /// <summary>Baskets with the left side: "in 212 of 480".</summary>
+    /// <summary>The number of baskets that contain the antecedent.</summary>
     public required int FromBaskets { get; init; }
 
     /// <summary>
-    /// How many times more often the rule would be wrong by chance; null for a rule that was never wrong.
+    /// How many times more often the rule would be wrong if its sides were independent. Null for a rule that was never
+    /// wrong.
     /// </summary>
     public double? Conviction { get; init; }
 
-    /// <summary>Chance to find a rule like this by luck among all that were tried; null if it was not tested.</summary>
+    /// <summary>The p-value, corrected for the number of rules tested. Null if the rule was not tested.</summary>
     public double? PValue { get; init; }
 
     /// <summary>
-    /// exact: sets in many baskets; pair: two products in a few; customers: bought by the same customers at any time;
-    /// later: bought within 30 days after an order. The numbers count baskets, customers or orders accordingly.
+    /// How the rule was found. exact: item sets in many baskets; pair: two products in a few baskets; customers: bought
+    /// by the same customers at any time; later: bought within 30 days of an order. The counts refer to baskets,
+    /// customers or orders accordingly.
     /// </summary>
     public required string Source { get; init; }
 

@@ -5,17 +5,19 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>The parameters of a question for rules.</summary>
-/// <param name="Between">One of <see cref="RuleItems"/>.</param>
-/// <param name="Segment">Counts only baskets of this segment's customers.</param>
-/// <param name="Category">Only rules about this category or something in it: "Lights" or "Home / Lights".</param>
-/// <param name="Product">Only rules with this product.</param>
-/// <param name="MinLift">Least lift.</param>
-/// <param name="MinConfidence">Least confidence.</param>
-/// <param name="Sort">confidence, lift or support.</param>
-/// <param name="Limit">Rules of the page.</param>
-/// <param name="Source">One of <see cref="RuleSource"/>.</param>
-/// <param name="MaxPValue">Greatest chance of finding a rule by luck.</param>
+/// <summary>The query parameters for listing association rules.</summary>
+/// <param name="Between">The kind of item: products or categories.</param>
+/// <param name="Segment">Counts only the baskets of this segment's customers.</param>
+/// <param name="Category">
+/// Returns only rules about this category or its contents, such as "Lights" or "Home / Lights".
+/// </param>
+/// <param name="Product">Returns only rules that contain this product.</param>
+/// <param name="MinLift">The minimum lift.</param>
+/// <param name="MinConfidence">The minimum confidence.</param>
+/// <param name="Sort">The sort order: confidence, lift or support.</param>
+/// <param name="Limit">The maximum number of rules to return.</param>
+/// <param name="Source">How the rules were found: exact, pair, customers or later.</param>
+/// <param name="MaxPValue">The maximum p-value.</param>
 internal sealed record RuleQuery(
     [FromQuery(Name = "between")] string Between = RuleItems.Products,
     [FromQuery(Name = "segment")] string? Segment = null,
@@ -31,7 +33,7 @@ internal sealed record RuleQuery(
     private const int LongestPage = 500;
     private static readonly string[] _orders = ["confidence", "lift", "support"];
 
-    /// <summary>What is wrong with the question; null if nothing is.</summary>
+    /// <summary>Returns the validation error, or null if the query is valid.</summary>
     public string? FindFault(int offset)
     {
         if (offset < 0 || Limit is < 1 or > LongestPage || !_orders.Contains(Sort) || !RuleSource.All.Contains(Source)
@@ -53,11 +55,11 @@ internal sealed record RuleQuery(
         }
 
         return Between == RuleItems.Categories && Product is not null
-            ? "Rules between categories name no products: ask for the product's category instead."
+            ? "Rules between categories have no products: filter by the product's category instead."
             : null;
     }
 
-    /// <summary>The rules of the page.</summary>
+    /// <summary>Returns the requested page of rules.</summary>
     public IEnumerable<MinedRule> Select(ServedRules served, int offset)
     {
         var rules = served.List(Between, Segment).Where(rule => rule.Source == Source

@@ -4,16 +4,16 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Endpoints;
 
-/// <summary>The answer to a segment that there is not.</summary>
+/// <summary>Creates the response for an unknown segment.</summary>
 internal static class UnknownSegment
 {
-    /// <summary>Null for a known one.</summary>
+    /// <summary>Returns a 404 response, or null if the segment exists.</summary>
     public static async Task<ProblemHttpResult?> RefuseUnknownAsync(
         this CurrentSegments current, string segment, SegmentStore store, CancellationToken cancellation)
     {
         string[] known = [.. current.Served?.Model.Segments.Select(one => one.Name) ?? []];
 
-        // Customers keep a segment of the model before until theirs is assigned again.
+        // Customers keep their segment from the previous model until they are reassigned.
         return known.Contains(segment) || await store.HasCustomersAsync(segment, cancellation)
             ? null
             : TypedResults.Problem(

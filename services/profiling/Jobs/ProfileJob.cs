@@ -7,9 +7,10 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Profiling.Jobs;
 
 /// <summary>
-/// Makes changed profiles again, batch by batch; a batch that fails stays marked and is done again. All are made when
-/// another segmentation serves, when a day of the shop went by, and when Redis lost its files. What an import
-/// changes is made in one pass when the import is through. Audiences follow, and so do predictions of all customers.
+/// Rebuilds changed profiles in batches. A failed batch stays marked and is retried. All profiles are rebuilt when the
+/// segmentation changes, when a shop day has passed, and when Redis has lost its data. Changes from an import are
+/// applied in one pass once the import has finished. The job also updates audiences and the predictions for all
+/// customers.
 /// </summary>
 internal sealed class ProfileJob(
     ChangedCustomers customers,
@@ -29,7 +30,7 @@ internal sealed class ProfileJob(
 {
     private const int BatchSize = 500;
 
-    // An import that never pauses is not waited for longer.
+    // The maximum time to wait for an import that never pauses.
     private static readonly TimeSpan _longestImport = TimeSpan.FromMinutes(5);
 
     private static readonly TimeSpan _betweenLevels = TimeSpan.FromMinutes(1);
@@ -47,7 +48,7 @@ internal sealed class ProfileJob(
         bool isMore;
         do
         {
-            // Events wait for one new audience or for a part of the other work, not for all of it.
+            // Events wait for at most one new audience or one step of the other work.
             isMore = await FollowAsync(cancellation)
                 || await audiences.EmptyRetiredAsync(cancellation)
                 || await scoring.GoOnAsync(cancellation);
@@ -55,14 +56,14 @@ internal sealed class ProfileJob(
         while (isMore);
     }
 
-    /// <returns>Whether it filled an audience: more may wait.</returns>
+    /// <returns>Whether it filled an audience, in which case more may be waiting.</returns>
     private async Task<bool> FollowAsync(CancellationToken cancellation)
     {
-        // While the newest artefact cannot be read, the last one serves and profiles still follow events.
+        // If the newest artefact cannot be read, the previous one stays in use and profiles are still updated.
         var served = segments.Served;
         if (served is not null && !ReferenceEquals(served, _assigning))
         {
-            // Also those that were assigned by the one before between the promotion and its arrival here.
+            // This includes customers assigned by the previous model between the promotion and its arrival here.
             await store.MarkOthersAsync(served.Version, cancellation);
             _assigning = served;
         }
@@ -87,7 +88,7 @@ internal sealed class ProfileJob(
         return added is not null;
     }
 
-    // What concerns all customers takes minutes in a large shop: what some of them do meanwhile goes between.
+    // A pass over all customers takes minutes in a large shop, so live changes are processed between its batches.
     private async Task RefreshAsync(ServedSegments? served, bool imports, CancellationToken cancellation)
     {
         IReadOnlyList<string> done;
@@ -96,14 +97,14 @@ internal sealed class ProfileJob(
         {
             var visits = _visits.TryBegin();
 
-            // Whoever did nothing for long enough is marked here, so that nobody enters an audience late.
+            // This marks customers whose inactivity has reached a threshold, so that nobody enters an audience late.
             await audiences.TurnAsync(clock.GetUtcNow(), cancellation);
             if (!await customers.IsAnyMarkedAsync(cancellation))
             {
                 return;
             }
 
-            // What came since the news were taken waits for the next ones: else most profiles would be made twice.
+            // Changes that arrive after this pass wait for the next one. Otherwise most profiles would be built twice.
             if (await RefreshNewsAsync(served, visits, cancellation))
             {
                 after = string.Empty;
@@ -119,15 +120,17 @@ internal sealed class ProfileJob(
             await repair.AdvanceAsync(done.Count, cancellation);
             if (done.Count == BatchSize)
             {
-                // A restart of Redis may bring erased customers back, and lose what this pass has written.
+                // A Redis restart may bring back erased customers and lose what this pass has written.
                 after = await repair.FollowAsync(cancellation) ? string.Empty : done[^1];
             }
         }
         while (done.Count == BatchSize);
     }
 
-    /// <summary>One pass in the order of ids, so that a customer who keeps changing cannot make it endless.</summary>
-    /// <returns>Whether Redis restarted or lost data meanwhile.</returns>
+    /// <summary>
+    /// Refreshes live changes in one pass ordered by id, so that a customer who keeps changing cannot make it endless.
+    /// </summary>
+    /// <returns>Whether Redis restarted or lost data in the meantime.</returns>
     private async Task<bool> RefreshNewsAsync(ServedSegments? served, bool visits, CancellationToken cancellation)
     {
         IReadOnlyList<string> done;

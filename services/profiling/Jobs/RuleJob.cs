@@ -7,7 +7,9 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Jobs;
 
-/// <summary>Mines rules when asked to, and when the last ones are old. An interrupted run stays queued.</summary>
+/// <summary>
+/// Mines association rules on request and when the current ones are old. An interrupted run stays queued.
+/// </summary>
 internal sealed partial class RuleJob(
     RuleStore store,
     RuleMiner miner,

@@ -1,8 +1,8 @@
 namespace Ecom.Profiling.Jobs;
 
 /// <summary>
-/// When profiles that only visits have changed are due. The longer they take, the longer the next ones wait: otherwise
-/// a busy shop would make the same visitors' profiles without a break.
+/// Throttles the refresh of profiles that only visits have changed. The longer a refresh takes, the longer the next one
+/// waits. Otherwise a busy shop would rebuild the same visitors' profiles continuously.
 /// </summary>
 internal sealed class VisitPace(TimeSpan interval, TimeProvider clock)
 {
@@ -12,7 +12,7 @@ internal sealed class VisitPace(TimeSpan interval, TimeProvider clock)
     private DateTimeOffset _dueAt;
     private long _begunAt;
 
-    /// <summary>Whether they are due; if so, the next interval starts now.</summary>
+    /// <summary>Returns whether a refresh is due and, if so, starts the next interval.</summary>
     public bool TryBegin()
     {
         var now = clock.GetUtcNow();
@@ -25,7 +25,7 @@ internal sealed class VisitPace(TimeSpan interval, TimeProvider clock)
         return true;
     }
 
-    /// <summary>Notes that they are made.</summary>
+    /// <summary>Records that the refresh has finished.</summary>
     public void End()
     {
         var delay = DelayPerWork * clock.GetElapsedTime(_begunAt);

@@ -3,20 +3,20 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Profiling.Predictions;
 
-/// <summary>The lifetime models of the last scoring in memory, followed by each replica.</summary>
+/// <summary>Caches the lifetime models of the latest scoring run on each replica.</summary>
 internal sealed class CurrentLifetimes(ScoredCustomers scored, ILogger<CurrentLifetimes> logger)
     : Follower("the lifetime models", TimeSpan.FromSeconds(1), logger)
 {
     private volatile Scoring? _last;
     private volatile LifetimeModels? _models;
 
-    /// <summary>The last scoring of all customers; null before the first.</summary>
+    /// <summary>The latest scoring run over all customers, or null before the first.</summary>
     public Scoring? Last => _last;
 
-    /// <summary>Null where there is too little to learn from, and before the first scoring.</summary>
+    /// <summary>The models, or null before the first scoring run and when there is too little data.</summary>
     public LifetimeModels? Models => _models;
 
-    /// <summary>Takes over what was fitted or found.</summary>
+    /// <summary>Replaces the cached models with those of a scoring run.</summary>
     public void Take(Scoring? scoring)
     {
         if (scoring?.ScoredAt != _last?.ScoredAt)

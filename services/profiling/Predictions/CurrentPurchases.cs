@@ -5,7 +5,7 @@ using Ecom.ServiceDefaults.Storage;
 
 namespace Ecom.Profiling.Predictions;
 
-/// <summary>The promoted purchase models in memory, followed every second by each replica.</summary>
+/// <summary>Caches the promoted purchase models on each replica and polls for changes every second.</summary>
 internal sealed partial class CurrentPurchases(
     PredictionStore store, ArtefactCache artefacts, ILogger<CurrentPurchases> logger)
     : Follower("the purchase models", TimeSpan.FromSeconds(1), logger)
@@ -14,7 +14,7 @@ internal sealed partial class CurrentPurchases(
 
     private volatile ServedPurchases? _served;
 
-    /// <summary>Null until some were promoted.</summary>
+    /// <summary>Null until the first models are promoted.</summary>
     public ServedPurchases? Served => _served;
 
     protected override async Task FollowAsync(CancellationToken cancellation)

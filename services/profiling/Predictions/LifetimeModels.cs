@@ -2,9 +2,9 @@ using Ecom.Algorithms.Customers;
 
 namespace Ecom.Profiling.Predictions;
 
-/// <summary>When customers buy again and for how much, by all who did: MBG/NBD with Gamma-Gamma.</summary>
-/// <param name="Buying">When they buy.</param>
-/// <param name="Spending">What a day with orders is worth.</param>
+/// <summary>Predicts repeat purchases and their value with the MBG/NBD and Gamma-Gamma models.</summary>
+/// <param name="Buying">The model of purchase timing.</param>
+/// <param name="Spending">The model of spend per day with orders.</param>
 internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spending)
 {
     private const int FewestCustomers = 200;
@@ -13,10 +13,10 @@ internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spen
     private const double Year = 52;
     private const long Day = 86_400_000;
 
-    /// <summary>Fits both.</summary>
-    /// <param name="customers">What is known of some customers; equal chances for all.</param>
-    /// <param name="today">The last day that is known.</param>
-    /// <returns>The models, or why there are none.</returns>
+    /// <summary>Fits both models.</summary>
+    /// <param name="customers">A uniform sample of customers' purchase histories.</param>
+    /// <param name="today">The last day with data.</param>
+    /// <returns>The models, or the reason why they could not be fitted.</returns>
     public static (LifetimeModels? Models, string? Fault) Fit(IReadOnlyList<BuyingDays> customers, int today)
     {
         var returned = customers.Where(one => one.Days > 1).ToArray();
@@ -50,12 +50,12 @@ internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spen
     public static LifetimeModels Of(IReadOnlyDictionary<string, double> parameters) =>
         new(BetaGeometricModel.Of(parameters, leavesAfterFirst: true), SpendModel.Of(parameters));
 
-    /// <summary>All parameters, by the names of the literature.</summary>
+    /// <summary>Returns all parameters, named as in the literature.</summary>
     public Dictionary<string, double> Parameters() => new(Buying.Parameters.Concat(Spending.Parameters));
 
-    /// <summary>What a customer will do in a year; null before the first order.</summary>
-    /// <param name="orders">Their orders in the order of time.</param>
-    /// <param name="nowMs">From when on, milliseconds since 1970.</param>
+    /// <summary>Predicts a customer's next year. Returns null if the customer has no orders.</summary>
+    /// <param name="orders">The customer's orders in chronological order.</param>
+    /// <param name="nowMs">The start of the prediction, in Unix milliseconds.</param>
     public LifetimeOutlook? Tell(ReadOnlySpan<CustomerOrder> orders, long nowMs)
     {
         var (days, last, spent, today) = (0, 0L, 0.0, nowMs / Day);
@@ -78,11 +78,11 @@ internal sealed record LifetimeModels(BetaGeometricModel Buying, SpendModel Spen
     }
 }
 
-/// <summary>What lifetime models learn from. Days are counted since 1970.</summary>
+/// <summary>A customer's purchase history for fitting lifetime models. Days are counted from 1970.</summary>
 internal sealed record BuyingDays(int Days, int First, int Last, double Spent);
 
-/// <summary>What a customer will do in a year.</summary>
-/// <param name="Orders">Days with an order that are expected.</param>
-/// <param name="Value">What these bring, minor units of the base currency.</param>
-/// <param name="Active">Probability that the customer has not left for good.</param>
+/// <summary>The prediction for a customer's next year.</summary>
+/// <param name="Orders">The expected number of days with an order.</param>
+/// <param name="Value">The expected value of those orders, in minor units of the base currency.</param>
+/// <param name="Active">The probability that the customer has not churned.</param>
 internal sealed record LifetimeOutlook(double Orders, double Value, double Active);

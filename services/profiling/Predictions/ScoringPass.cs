@@ -5,8 +5,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Profiling.Predictions;
 
 /// <summary>
-/// Predicts all customers again when another model serves and when the last time is long ago, so that they can be
-/// sorted and audiences know it. It goes in short steps, so that changes by events are followed meanwhile.
+/// Scores all customers again when the model changes or the last run is old, so that they can be sorted and used in
+/// audiences. It works in short steps, so that events are still processed in between.
 /// </summary>
 internal sealed partial class ScoringPass(
     PredictionStore store,
@@ -23,13 +23,13 @@ internal sealed partial class ScoringPass(
     private const int MostLearntFrom = 50_000;
     private static readonly TimeSpan _step = TimeSpan.FromMilliseconds(400);
 
-    // Few customers cost little, and soon there may be enough.
+    // A run over few customers is cheap, and there may soon be enough to fit a model.
     private static readonly TimeSpan _untilEnough = TimeSpan.FromMinutes(1);
 
     private Pass? _open;
 
-    /// <summary>Does a step, if anything is due.</summary>
-    /// <returns>Whether there is more to do at once.</returns>
+    /// <summary>Runs one step, if any work is due.</summary>
+    /// <returns>Whether more work is waiting.</returns>
     public async Task<bool> GoOnAsync(CancellationToken cancellation)
     {
         _open ??= await BeginAsync(cancellation);
@@ -70,7 +70,7 @@ internal sealed partial class ScoringPass(
         var (models, fault) = LifetimeModels.Fit(customers, (int)(now.ToUnixTimeSeconds() / 86_400));
         var scoring = new Scoring { ScoredAt = now, Lifetime = models?.Parameters(), LifetimeFault = fault };
 
-        // Without a version: whoever takes over after a crash starts again.
+        // Saved without a version, so that the run starts again after a crash.
         await scored.SaveLastAsync(scoring, cancellation);
         lifetimes.Take(scoring);
         return new Pass(scoring with { ModelVersion = version }, last?.ModelVersion, begun);
@@ -92,7 +92,7 @@ internal sealed partial class ScoringPass(
 
     private sealed record Pass(Scoring Scoring, int? VersionBefore, long Begun)
     {
-        /// <summary>The last customer who is done.</summary>
+        /// <summary>The id of the last customer scored.</summary>
         public string After { get; set; } = "";
 
         public int Customers { get; set; }

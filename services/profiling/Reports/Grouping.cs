@@ -1,20 +1,20 @@
 namespace Ecom.Profiling.Reports;
 
-/// <summary>Something that customers are counted by.</summary>
-/// <param name="Name">Its name in requests and answers.</param>
-/// <param name="Sql">Its value for a row of <c>profiles</c>: a text, or the number of a band.</param>
-/// <param name="Bands">The bands; null for texts.</param>
+/// <summary>An attribute by which customers are grouped.</summary>
+/// <param name="Name">The name used in requests and responses.</param>
+/// <param name="Sql">The SQL expression over a row of <c>profiles</c>. It yields a string or a band number.</param>
+/// <param name="Bands">The bands, or null for a string attribute.</param>
 internal sealed record Grouping(string Name, string Sql, Bands? Bands = null)
 {
     private static readonly Bands _ages = new(0, 18, 25, 35, 45, 55, 65);
     private static readonly Bands _orders = new(0, 1, 2, 3, 5, 10);
 
-    /// <summary>All names, in the order in which they are listed.</summary>
+    /// <summary>All grouping names, in display order.</summary>
     public static IReadOnlyList<string> Names { get; } =
         ["age", "gender", "country", "region", "city", "segment", "orders", "spent"];
 
     /// <param name="name">One of <see cref="Names"/>.</param>
-    /// <param name="fifths">Where the second to the last fifth of customers begin, by what they spent.</param>
+    /// <param name="fifths">The lower bounds of the second to fifth spend quintiles.</param>
     public static Grouping Of(string name, IReadOnlyList<long> fifths) => name switch
     {
         "age" => InBands(name, "extract(year from @now at time zone @zone) - birth_year", _ages),
@@ -23,14 +23,14 @@ internal sealed record Grouping(string Name, string Sql, Bands? Bands = null)
         _ => new Grouping(name, name),
     };
 
-    /// <summary>What a value is called in answers; null if it is unknown.</summary>
+    /// <summary>Returns the label of a value in responses, or null if the value is unknown.</summary>
     public string? Describe(string? value) =>
         value is null || Bands is null ? value : Bands.Names[int.Parse(value, null)];
 
     private static Grouping InBands(string name, string value, Bands bands) => new(
         name, $"width_bucket(({value})::bigint, array[{string.Join(',', bands.Lowest)}]::bigint[]) - 1", bands);
 
-    // To two digits, so that a band is easy to say.
+    // Round to two significant digits, so that the bands are easy to read.
     private static IEnumerable<long> Rounded(IReadOnlyList<long> fifths) => fifths
         .Select(amount =>
         {

@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Ecom.Profiling.Reports;
 
-/// <summary>A table whose cells are the darker the greater they are (SVG), for light and dark pages alike.</summary>
+/// <summary>Draws a table as SVG in which larger values are darker. It works on both light and dark pages.</summary>
 internal static class HeatMap
 {
     private const int Left = 96;
@@ -13,9 +13,9 @@ internal static class HeatMap
     private const int Letter = 7;
     private const int Row = 26;
 
-    /// <param name="title">What it shows.</param>
-    /// <param name="columns">Heads of the columns.</param>
-    /// <param name="rows">Head of each row, with its cells: a share from 0 to 1, and its text.</param>
+    /// <param name="title">The title of the chart.</param>
+    /// <param name="columns">The column headings.</param>
+    /// <param name="rows">The heading and cells of each row. A cell has a share from 0 to 1 and a text.</param>
     public static string Draw(
         string title,
         IReadOnlyList<string> columns,

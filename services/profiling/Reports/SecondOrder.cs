@@ -3,22 +3,24 @@ using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Reports;
 
-/// <summary>How many customers whose first order had a product ordered again.</summary>
-/// <param name="ProductId">The product.</param>
-/// <param name="Name">Its name; null if unknown.</param>
-/// <param name="Buyers">Customers whose first order had it.</param>
-/// <param name="Again">Those of them who ordered again in time.</param>
-/// <param name="Share">Their share.</param>
-/// <param name="OthersShare">The share of customers whose first order did not have it.</param>
-/// <param name="IsCertain">Whether the difference is more than chance makes, all products considered.</param>
+/// <summary>The repeat rate of customers whose first order contained a product.</summary>
+/// <param name="ProductId">The product id.</param>
+/// <param name="Name">The product name, or null if it is unknown.</param>
+/// <param name="Buyers">The number of customers whose first order contained the product.</param>
+/// <param name="Again">The number of those customers who ordered again within the period.</param>
+/// <param name="Share">The share of those customers who ordered again.</param>
+/// <param name="OthersShare">The same share among customers whose first order did not contain the product.</param>
+/// <param name="IsCertain">
+/// Whether the difference is statistically significant, corrected for the number of products.
+/// </param>
 internal sealed record SecondOrder(
     string ProductId, string? Name, int Buyers, int Again, double Share, double OthersShare, bool IsCertain)
 {
     private const double FalseAlarms = 0.05;
 
-    /// <summary>Compares each product with all others, those that lead to a second order most often first.</summary>
-    /// <param name="all">All first orders.</param>
-    /// <param name="products">First orders with each product.</param>
+    /// <summary>Compares each product with all others and returns them with the highest repeat rate first.</summary>
+    /// <param name="all">The counts for all first orders.</param>
+    /// <param name="products">The counts for the first orders that contain each product.</param>
     public static IReadOnlyList<SecondOrder> Compare(FirstProduct all, IReadOnlyList<FirstProduct> products)
     {
         var compared = products
@@ -27,8 +29,8 @@ internal sealed record SecondOrder(
             .OrderBy(one => one.Chance)
             .ToArray();
 
-        // Of many products some stand out by chance: of those called certain, one in twenty may.
-        // Source: Benjamini and Hochberg, Journal of the Royal Statistical Society B, 1995.
+        // Among many products, some stand out by chance. This limits the false discovery rate to 5% (Benjamini and
+        // Hochberg, Journal of the Royal Statistical Society B, 1995).
         var certain = 0;
         foreach (var (at, (_, chance)) in compared.Index())
         {
@@ -48,7 +50,7 @@ internal sealed record SecondOrder(
             .ThenBy(one => one.ProductId, StringComparer.Ordinal)];
     }
 
-    // Two-sided test of two shares.
+    // A two-sided z-test of two proportions.
     private static double ChanceOf(FirstProduct one, FirstProduct all)
     {
         double others = all.Buyers - one.Buyers;

@@ -2,17 +2,20 @@ using Ecom.Algorithms.Segmentation;
 
 namespace Ecom.Profiling.Reports;
 
-/// <summary>Counts in which segment customers were at several times, and in which the next time.</summary>
-/// <param name="model">The segmentation that serves: it judges the past too, or a new one would look like a move.
+/// <summary>Counts how customers moved between segments from each point in time to the next.</summary>
+/// <param name="model">
+/// The current segmentation. It is applied to the past too, so that a new model does not look like a move.
 /// </param>
-/// <param name="newest">The shop's newest order at each time, ascending; null before the first.</param>
+/// <param name="newest">
+/// The time of the shop's newest order at each point, in ascending order. Null before the first order.
+/// </param>
 internal sealed class SegmentMoves(SegmentModel model, IReadOnlyList<DateTimeOffset?> newest)
 {
     private readonly Dictionary<(int Period, string? From, string To), int> _moves = [];
 
     /// <summary>Adds a customer.</summary>
     /// <param name="orders">
-    /// What they ordered before each of the times and after the one before it; times without orders may be missing.
+    /// The customer's orders between each point in time and the previous one. Intervals without orders may be omitted.
     /// </param>
     public void Add(IEnumerable<OrdersBetween> orders)
     {
@@ -43,7 +46,7 @@ internal sealed class SegmentMoves(SegmentModel model, IReadOnlyList<DateTimeOff
         }
     }
 
-    /// <summary>Customers by period, from 0, and by their segments at its start and end.</summary>
+    /// <summary>Returns the customer counts by zero-based period and by segment at its start and end.</summary>
     public IEnumerable<(int Period, string? From, string To, int Customers)> Counted()
     {
         var places = model.Segments.Index().ToDictionary(one => one.Item.Name, one => one.Index);
@@ -55,10 +58,10 @@ internal sealed class SegmentMoves(SegmentModel model, IReadOnlyList<DateTimeOff
     }
 }
 
-/// <summary>Orders of a customer between two times. Money is in minor units of the base currency.</summary>
-/// <param name="Time">The later one, from 0.</param>
-/// <param name="Orders">How many; 0 if only refunds of older orders count.</param>
-/// <param name="Kept">What they cost, without what was sent back of them until today.</param>
-/// <param name="First">The first of them.</param>
-/// <param name="Last">The last of them.</param>
+/// <summary>A customer's orders between two points in time. Amounts are in minor units of the base currency.</summary>
+/// <param name="Time">The zero-based index of the later point.</param>
+/// <param name="Orders">The number of orders. It is 0 if there are only refunds of older orders.</param>
+/// <param name="Kept">The amount of the orders, minus all refunds to date.</param>
+/// <param name="First">The time of the first order.</param>
+/// <param name="Last">The time of the last order.</param>
 internal sealed record OrdersBetween(int Time, int Orders, long Kept, DateTimeOffset? First, DateTimeOffset? Last);

@@ -5,7 +5,7 @@ using Ecom.ServiceDefaults.Cleaning;
 namespace Ecom.Profiling.Rules;
 
 /// <summary>
-/// Which categories are bought together, each level for itself: so no rule joins a category with one that holds it.
+/// Mines rules between categories. Each level is mined separately, so no rule links a category to its own ancestor.
 /// </summary>
 internal sealed class CategoryRules
 {
@@ -15,7 +15,7 @@ internal sealed class CategoryRules
     private readonly RuleBaskets[] _levels;
 
     /// <param name="bought">The products of all orders.</param>
-    /// <param name="products">What is known of them, by id.</param>
+    /// <param name="products">The product details by id.</param>
     public CategoryRules(RuleBaskets bought, IReadOnlyDictionary<string, RuleProduct> products)
     {
         var paths = products.ToDictionary(
@@ -28,10 +28,10 @@ internal sealed class CategoryRules
         ];
     }
 
-    /// <summary>The strongest rules of each category, best first.</summary>
-    /// <param name="segments">Segments whose baskets are counted; null for all baskets.</param>
-    /// <param name="least">Baskets that two categories must be in.</param>
-    /// <param name="confidence">Confidence that a rule must have.</param>
+    /// <summary>Returns the strongest rules of each category, best first.</summary>
+    /// <param name="segments">The segments whose baskets are counted. A null entry means all baskets.</param>
+    /// <param name="least">The minimum number of baskets that contain both categories.</param>
+    /// <param name="confidence">The minimum confidence of a rule.</param>
     /// <param name="cancellation">Stops the search.</param>
     public IEnumerable<MinedRule> Mine(
         IReadOnlyCollection<string?> segments, int least, double confidence, CancellationToken cancellation)

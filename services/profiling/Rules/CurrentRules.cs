@@ -5,14 +5,16 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Profiling.Rules;
 
-/// <summary>The newest rules in memory with an index by product, followed every second by each replica.</summary>
+/// <summary>
+/// Caches the latest association rules, indexed by product, on each replica and polls for changes every second.
+/// </summary>
 internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger)
     : Follower("the rules", TimeSpan.FromSeconds(1), logger)
 {
     private volatile ServedRules _served = ServedRules.None;
     private bool _hasCatalogue;
 
-    // Products of the mined rules that the catalogue lacks. Their rules are served once it has them.
+    // Products in mined rules that are missing from the catalogue. Their rules are served once they are added.
     private string[] _unlisted = [];
 
     public ServedRules Served => _served;
@@ -37,7 +39,7 @@ internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger
     }
 }
 
-/// <summary>The rules of one run.</summary>
+/// <summary>The rules of one mining run.</summary>
 internal sealed class ServedRules
 {
     private readonly Dictionary<string, int> _indexes;
@@ -75,20 +77,22 @@ internal sealed class ServedRules
 
     public static ServedRules None { get; } = new(0, [], new Dictionary<string, RuleProduct>());
 
-    /// <summary>0 before a first run.</summary>
+    /// <summary>The id of the run, or 0 before the first run.</summary>
     public long RunId { get; }
 
-    /// <summary>Whether a rule or the catalogue names the product.</summary>
+    /// <summary>Returns whether the product appears in a rule or in the catalogue.</summary>
     public bool Knows(string productId) => _indexes.ContainsKey(productId) || _products.ContainsKey(productId);
 
-    /// <summary>Those of each source by confidence, then lift, but for pairs, which go by product.</summary>
+    /// <summary>
+    /// Returns the rules of each source ordered by confidence and then lift. Pair rules are ordered by product instead.
+    /// </summary>
     /// <param name="between">One of <see cref="RuleItems"/>.</param>
-    /// <param name="segment">The segment whose baskets were counted; null for all.</param>
+    /// <param name="segment">The segment whose baskets were counted, or null for all baskets.</param>
     public IEnumerable<MinedRule> List(string between, string? segment = null) => _lists[(between, segment)];
 
     /// <summary>
-    /// The strongest rules that a basket fulfils, each for another product that is not in it. What customers buy at
-    /// different times fills the places that baskets leave.
+    /// Returns the strongest rules that match a basket, each for a different product that is not in it. Rules from
+    /// customers' purchase histories fill any remaining slots.
     /// </summary>
     public IReadOnlyList<MinedRule> Complete(IEnumerable<string> basket, int count)
     {
@@ -103,14 +107,14 @@ internal sealed class ServedRules
         return [.. found.Select(completion => _mined[completion.Rule])];
     }
 
-    /// <summary>The names of a rule's items; of a product that the catalogue does not know, its id.</summary>
+    /// <summary>Returns the name of a rule's item, or the id of a product that is not in the catalogue.</summary>
     public string NameOf(MinedRule rule, string id) => rule.Between == RuleItems.Categories
         ? CategoryPath.NameOf(id)
         : _products.GetValueOrDefault(id)?.Name ?? id;
 
-    /// <summary>Those of some rules that name a category, or something in it.</summary>
+    /// <summary>Filters rules to those that involve a category or its contents.</summary>
     /// <param name="rules">The rules.</param>
-    /// <param name="category">A <see cref="CategoryPath"/>, which may leave out its upper levels.</param>
+    /// <param name="category">A <see cref="CategoryPath"/>, which may omit its upper levels.</param>
     public IEnumerable<MinedRule> About(IEnumerable<MinedRule> rules, string category)
     {
         var known = new Dictionary<string, bool>();

@@ -3,7 +3,7 @@ using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Rules;
 
-/// <summary>Orders by customer, in the order of time; those of guests are nobody's.</summary>
+/// <summary>Orders grouped by customer, in chronological order. Guest orders are excluded.</summary>
 internal sealed class CustomerOrders
 {
     private const int Days = 30;
@@ -13,7 +13,7 @@ internal sealed class CustomerOrders
     private CustomerOrders((DateTimeOffset At, int[] Products)[][] customers) => _customers = customers;
 
     /// <param name="orders">The orders.</param>
-    /// <param name="baskets">The products of each by number.</param>
+    /// <param name="baskets">The product indexes of each order.</param>
     public static CustomerOrders Of(IReadOnlyList<PlacedOrder> orders, int[][] baskets) => new(
     [
         .. orders.Zip(baskets).Where(order => order.First.CustomerId is not null)
@@ -23,14 +23,14 @@ internal sealed class CustomerOrders
             .Select(customer => customer.OrderBy(order => order.At).ToArray()),
     ]);
 
-    /// <summary>Everything that each customer bought.</summary>
+    /// <summary>Returns all products that each customer bought.</summary>
     public IEnumerable<PairCase> OfCustomers() => _customers
         .Select(orders => orders.SelectMany(order => order.Products).Distinct().ToArray())
         .Select(products => new PairCase(products, products));
 
     /// <summary>
-    /// Each order with what its customer bought in the 30 days after it. Orders whose 30 days are not over yet would
-    /// make it look less than it is, and are left out.
+    /// Returns each order with the products that its customer bought in the next 30 days. Orders less than 30 days old
+    /// are excluded, because they would bias the counts downwards.
     /// </summary>
     public IEnumerable<PairCase> Later()
     {

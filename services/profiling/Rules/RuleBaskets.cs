@@ -3,14 +3,14 @@ using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Rules;
 
-/// <summary>What each order holds, products or categories, as numbers in the order of the ids.</summary>
+/// <summary>The products or categories of each order, as indexes into the sorted ids.</summary>
 internal sealed class RuleBaskets
 {
     private readonly IReadOnlyList<PlacedOrder> _orders;
     private readonly string _between;
     private readonly string[] _ids;
 
-    /// <summary>The products of orders.</summary>
+    /// <summary>Creates baskets from the products of orders.</summary>
     public RuleBaskets(IReadOnlyList<PlacedOrder> orders)
     {
         (_orders, _between) = (orders, RuleItems.Products);
@@ -30,25 +30,25 @@ internal sealed class RuleBaskets
             .Select(product => numberOf[product]).Where(number => number >= 0).ToArray());
     }
 
-    /// <summary>One for each order, in their order; an item may be repeated.</summary>
+    /// <summary>One basket per order, in the same order. A basket may repeat an item.</summary>
     public int[][] All { get; }
 
-    /// <summary>How many different items there are.</summary>
+    /// <summary>The number of distinct items.</summary>
     public int ItemCount => _ids.Length;
 
-    /// <summary>The categories of the products instead.</summary>
-    /// <param name="categoryOf">By product; products of none are left out.</param>
+    /// <summary>Returns the baskets with products replaced by their categories.</summary>
+    /// <param name="categoryOf">Gets a product's category. Products without one are omitted.</param>
     public RuleBaskets ToCategories(Func<string, string?> categoryOf) => new(this, categoryOf);
 
-    /// <summary>Those of a segment's customers; all for null.</summary>
+    /// <summary>Returns the baskets of a segment's customers, or all baskets for null.</summary>
     public int[][] Of(string? segment) =>
         segment is null ? All : [.. All.Where((_, at) => _orders[at].Segments.Contains(segment))];
 
-    /// <summary>A rule with ids.</summary>
+    /// <summary>Converts a rule from item indexes to ids.</summary>
     /// <param name="rule">The rule.</param>
     /// <param name="source">One of <see cref="RuleSource"/>.</param>
-    /// <param name="tried">Rules that were tried with it.</param>
-    /// <param name="segment">The segment whose baskets were counted; null for all.</param>
+    /// <param name="tried">The number of rules tested, used to correct the p-value.</param>
+    /// <param name="segment">The segment whose baskets were counted, or null for all baskets.</param>
     public MinedRule Name(AssociationRule rule, string source, long tried, string? segment = null) => new()
     {
         Between = _between,

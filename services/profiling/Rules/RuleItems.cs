@@ -1,11 +1,11 @@
 namespace Ecom.Profiling.Rules;
 
-/// <summary>What a rule is between.</summary>
+/// <summary>The kinds of item that a rule can relate.</summary>
 internal static class RuleItems
 {
     public const string Products = "products";
 
-    /// <summary>Categories of the same level: none of them holds another one.</summary>
+    /// <summary>Categories of the same level, so that none contains another.</summary>
     public const string Categories = "categories";
 
     public static readonly string[] All = [Products, Categories];

@@ -4,30 +4,34 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Rules;
 
-/// <summary>What a pass found.</summary>
+/// <summary>The result of a mining run.</summary>
 internal sealed record MinedRules
 {
-    /// <summary>Those of each source best first, exact ones before the others; then those of segments and between
-    /// categories.</summary>
+    /// <summary>
+    /// The rules of each source, best first and starting with the exact ones, followed by the segment and category
+    /// rules.
+    /// </summary>
     public required IReadOnlyList<MinedRule> Rules { get; init; }
 
-    /// <summary>Baskets that a set had to be in.</summary>
+    /// <summary>The minimum number of baskets that an item set needed.</summary>
     public required int MinimumBaskets { get; init; }
 
-    /// <summary>The share that was set gave too many item sets or rules, and a larger one was taken.</summary>
+    /// <summary>
+    /// Whether the configured support gave too many item sets or rules, so that a higher one was used.
+    /// </summary>
     public required bool LimitReached { get; init; }
 }
 
-/// <summary>From orders to rules about products and categories.</summary>
+/// <summary>Mines product and category rules from orders.</summary>
 internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
 {
-    // Rules of customers help only where baskets say little.
+    // Rules from purchase histories are added only for products with fewer basket rules than this.
     private const int Enough = 10;
     private const int PairsPerCustomerRule = 5;
 
     /// <summary>Mines the rules of the whole shop and of each segment.</summary>
     /// <param name="orders">The orders.</param>
-    /// <param name="products">What is known of their products, by id.</param>
+    /// <param name="products">The details of the ordered products, by id.</param>
     /// <param name="cancellation">Stops the search.</param>
     public MinedRules Mine(
         IReadOnlyList<PlacedOrder> orders,
@@ -54,7 +58,7 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
         };
     }
 
-    // What the same customers buy, at any time and later.
+    // Mines what the same customers buy, both at any time and soon after an order.
     private IEnumerable<MinedRule> MineHistories(
         IReadOnlyList<PlacedOrder> orders, RuleBaskets bought, BasketRules learnt, CancellationToken cancellation)
     {
@@ -78,8 +82,8 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
                 .Select(rule => bought.Name(rule, RuleSource.Later, later.Tried)));
     }
 
-    // All segments share the limits of the shop's own list, so that neither rules nor work grow with their number. What
-    // is too rare for that list is not looked for: a search with a low threshold costs most.
+    // The segments share one set of limits, so rules and work do not grow with their number. Item sets too rare for the
+    // shop-wide rules are skipped, because a low threshold is the most expensive to search.
     private IEnumerable<MinedRule> MineSegments(
         RuleBaskets bought, string[] segments, int leastOfAll, CancellationToken cancellation) =>
         segments.SelectMany(segment =>

@@ -5,14 +5,14 @@ using Ecom.ServiceDefaults.Storage;
 
 namespace Ecom.Profiling.Segments;
 
-/// <summary>The promoted segmentation in memory, followed every second by each replica.</summary>
+/// <summary>Caches the promoted segmentation on each replica and polls for changes every second.</summary>
 internal sealed partial class CurrentSegments(
     SegmentStore store, ArtefactCache artefacts, ILogger<CurrentSegments> logger)
     : Follower("the segmentation", TimeSpan.FromSeconds(1), logger)
 {
     private volatile ServedSegments? _served;
 
-    /// <summary>Null until a first segmentation was promoted.</summary>
+    /// <summary>Null until the first segmentation is promoted.</summary>
     public ServedSegments? Served => _served;
 
     protected override async Task FollowAsync(CancellationToken cancellation)

@@ -3,14 +3,14 @@ using Ecom.Profiling.Storage;
 
 namespace Ecom.Profiling.Segments;
 
-/// <summary>What follows from a new profile: the segment, and what to announce.</summary>
+/// <summary>Assigns segments to updated profiles and creates the messages to publish.</summary>
 internal static class SegmentChange
 {
     private const int CustomersInMessage = 100;
 
     /// <summary>
-    /// The profile with its segment by the current segmentation; without one if the customer has no orders, any more or
-    /// yet, or objects to profiling.
+    /// Returns the profile with its segment under the current segmentation. A customer who has no orders or objects to
+    /// profiling gets no segment.
     /// </summary>
     public static CustomerProfile Assign(CustomerProfile profile, ServedSegments? segments, DateTimeOffset now)
     {
@@ -33,7 +33,9 @@ internal static class SegmentChange
         };
     }
 
-    /// <summary>What to announce of a batch of profiles: all live changes, of others only the segment.</summary>
+    /// <summary>
+    /// Returns the messages for a batch of profiles: everything for live changes, and only the segment for others.
+    /// </summary>
     public static IEnumerable<object> Announce(IReadOnlyList<ProfileChange> changes, DateTimeOffset now)
     {
         var live = changes.Where(change => change.IsLive)
@@ -60,8 +62,8 @@ internal static class SegmentChange
     }
 
     /// <summary>
-    /// Messages about a live change. A move that comes from another segmentation is no move of the customer's, and the
-    /// first assignment is none either.
+    /// Returns the messages for a live change. A first assignment, or a change caused by a new segmentation, is not
+    /// reported as a move.
     /// </summary>
     public static IEnumerable<object> Announce(CustomerProfile before, CustomerProfile after, DateTimeOffset now)
     {

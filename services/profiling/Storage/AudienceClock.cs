@@ -4,7 +4,7 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Moves audiences with the time, and tells when one is complete; for the job of profiles.</summary>
+/// <summary>Updates audiences as time passes and fills new ones. Used by the profile job.</summary>
 internal sealed class AudienceClock(
     NpgsqlDataSource database, AudienceMembers members, AudienceScan scan, TimeProvider clock)
 {
@@ -14,8 +14,8 @@ internal sealed class AudienceClock(
     private bool _mayEmpty;
 
     /// <summary>
-    /// Counts days to the full hour, once in an hour, and marks whom an audience may judge otherwise for the days that
-    /// went by since the last one, however long ago that was.
+    /// Advances the audience clock to the current full hour, once per hour, and marks the customers whose membership
+    /// may have changed since the clock last advanced.
     /// </summary>
     public async Task TurnAsync(DateTimeOffset now, CancellationToken cancellation)
     {
@@ -41,11 +41,14 @@ internal sealed class AudienceClock(
         _mayEmpty = true;
     }
 
-    /// <summary>Deletes some of the members of retired audiences, once in an hour until none is left.</summary>
+    /// <summary>
+    /// Deletes a batch of the members of retired audiences. Deletion starts once per hour and continues until none are
+    /// left.
+    /// </summary>
     /// <returns>Whether there may be more.</returns>
     public async Task<bool> EmptyRetiredAsync(CancellationToken cancellation)
     {
-        // In the order of the primary key: else each part would read past the members of all other audiences.
+        // Delete in primary key order. Otherwise each batch would scan past the members of all other audiences.
         const string Sql = """
             with members as (
                 delete from audience_members where ctid = any(array(
@@ -69,7 +72,7 @@ internal sealed class AudienceClock(
         return _mayEmpty;
     }
 
-    /// <summary>An audience that was saved and has no members yet; null if there is none.</summary>
+    /// <summary>Returns an audience that has been saved but not filled, or null if there is none.</summary>
     public async Task<Audience?> ReadNewAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -81,7 +84,7 @@ internal sealed class AudienceClock(
         return await database.QuerySingleOrDefaultAsync<Audience>(Sql, null, cancellation);
     }
 
-    /// <summary>Fills a new audience; from then on, moves in and out are announced.</summary>
+    /// <summary>Fills a new audience. Membership changes are published from then on.</summary>
     public async Task FillAsync(Audience added, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -96,9 +99,9 @@ internal sealed class AudienceClock(
             cancellation);
     }
 
-    /// <summary>Moves who belongs elsewhere because predictions of all customers changed.</summary>
-    /// <param name="cause">"model" if another one made them, else "time".</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>Updates memberships after the predictions for all customers have changed.</summary>
+    /// <param name="cause">"model" if a new model made the predictions; otherwise "time".</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task FollowPredictionsAsync(string cause, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -113,8 +116,8 @@ internal sealed class AudienceClock(
         NpgsqlConnection connection, CancellationToken cancellation) =>
         await connection.QuerySingleAsync<DateTime>("select hour from audience_clock", null, cancellation);
 
-    /// <summary>The statement that turns the clock and marks whom that concerns.</summary>
-    /// <remarks>It is one, so that whoever judges by the new hour finds the marks too.</remarks>
+    /// <summary>Returns the statement that advances the clock and marks the affected customers.</summary>
+    /// <remarks>It is a single statement, so a reader that sees the new hour also sees the marks.</remarks>
     private static string StatementOf(FollowedAudiences? followed)
     {
         const string Events = """

@@ -7,7 +7,7 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// Announces moves in and out of audiences: on the bus, and to webhooks by table <c>audience_events</c>.
+/// Publishes audience membership changes on the bus and, through the <c>audience_events</c> table, to webhooks.
 /// </summary>
 internal static class AudienceEvents
 {
@@ -16,18 +16,19 @@ internal static class AudienceEvents
     private const string Entered = "audience.entered";
     private const string Left = "audience.left";
 
-    /// <summary>Kinds of events, as webhooks name them.</summary>
+    /// <summary>The event names used by webhooks.</summary>
     public static IReadOnlyList<string> Kinds { get; } = [Entered, Left];
 
-    /// <summary>Adds events for webhooks in the open transaction; nothing while there are no webhooks.</summary>
-    /// <returns>The same for the bus, under the same ids.</returns>
+    /// <summary>Adds webhook events in the current transaction, unless there are no webhooks.</summary>
+    /// <returns>The corresponding bus messages, with the same ids.</returns>
     public static async Task<IReadOnlyList<OutboxMessage>> AddAsync(
         NpgsqlConnection connection,
         IEnumerable<AudienceMove> moves,
         DateTimeOffset now,
         CancellationToken cancellation)
     {
-        // Positions are cursors: none may appear behind a greater one, so nobody else draws any until this commits.
+        // Positions are cursors, so they must commit in order. The lock keeps others from allocating any until this
+        // commits.
         const string Sql = $"""
             with held as materialized (
                 select pg_advisory_xact_lock(hashtext('{Table} ' || current_schema()))

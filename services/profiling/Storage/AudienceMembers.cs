@@ -5,13 +5,15 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Who is in which audience: table <c>audience_members</c>, kept by the job of profiles alone.</summary>
+/// <summary>
+/// Maintains audience memberships in the <c>audience_members</c> table. Only the profile job writes to it.
+/// </summary>
 internal sealed class AudienceMembers(TimeProvider clock)
 {
     private volatile FollowedAudiences? _followed;
 
-    /// <summary>Moves customers whose profiles were updated, in the open transaction.</summary>
-    /// <returns>What to announce.</returns>
+    /// <summary>Updates the memberships of customers whose profiles changed, in the current transaction.</summary>
+    /// <returns>The messages to publish.</returns>
     public async Task<IReadOnlyList<OutboxMessage>> FollowAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ProfileChange> changes, CancellationToken cancellation)
     {
@@ -51,7 +53,9 @@ internal sealed class AudienceMembers(TimeProvider clock)
         return await AudienceEvents.AddAsync(connection, moves, now, cancellation);
     }
 
-    /// <summary>Audiences that are followed, null if none is, and the hour that days are counted to.</summary>
+    /// <summary>
+    /// Returns the active audiences (null if there are none) and the hour up to which days are counted.
+    /// </summary>
     public async Task<(FollowedAudiences? Followed, DateTimeOffset Hour)> ReadFollowedAsync(
         NpgsqlConnection connection, CancellationToken cancellation)
     {
@@ -75,7 +79,7 @@ internal sealed class AudienceMembers(TimeProvider clock)
         return (audiences.Length > 0 ? followed : null, hour);
     }
 
-    /// <summary>Lets customers in and out, in the open transaction.</summary>
+    /// <summary>Adds and removes members in the current transaction.</summary>
     public static async Task MoveAsync(
         NpgsqlConnection connection,
         IReadOnlyCollection<AudienceMove> moves,

@@ -6,22 +6,22 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Judges all customers at once, by their profiles as last made.</summary>
+/// <summary>Evaluates a condition for all customers, using their most recently built profiles.</summary>
 internal sealed class AudienceScan(NpgsqlDataSource database, Outbox outbox, TimeProvider clock)
 {
     private const int SampleSize = 10;
     private const int MovesAtOnce = 5_000;
 
-    // Before each statement over all customers: a table that is just being filled has statistics of before, by which a
-    // loop for each customer would look cheap.
+    // Precedes each statement over all customers. A table that is being filled has stale statistics, which would make a
+    // nested loop per customer look cheap.
     private const string WithoutLoops = "select set_config('enable_nestloop', 'off', true);";
 
-    /// <summary>Counts whom a condition takes, without saving anything.</summary>
-    /// <param name="fields">What the rule was compiled for.</param>
+    /// <summary>Counts the customers that a condition matches, without saving anything.</summary>
+    /// <param name="fields">The fields that the condition was compiled with.</param>
     /// <param name="rule">The condition.</param>
-    /// <param name="purpose">Only those who consented to it count.</param>
-    /// <param name="hour">The full hour that days are counted to.</param>
-    /// <param name="cancellation">Ends the count.</param>
+    /// <param name="purpose">Only customers who consented to this purpose are counted.</param>
+    /// <param name="hour">The full hour up to which days are counted.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<AudienceSize> CountAsync(
         CustomerFields fields, CompiledRule rule, string purpose, DateTimeOffset hour, CancellationToken cancellation)
     {
@@ -79,11 +79,11 @@ internal sealed class AudienceScan(NpgsqlDataSource database, Outbox outbox, Tim
 
     /// <summary>Adds customers who match an audience, and removes those who don't.</summary>
     /// <param name="audience">The audience.</param>
-    /// <param name="rule">Its condition.</param>
-    /// <param name="fields">What the rule was compiled for.</param>
-    /// <param name="cause">Why somebody moves, for the announcement; null announces nothing.</param>
-    /// <param name="hour">The full hour that days are counted to.</param>
-    /// <param name="cancellation">Ends it; the next run continues there.</param>
+    /// <param name="rule">The audience's condition.</param>
+    /// <param name="fields">The fields that the condition was compiled with.</param>
+    /// <param name="cause">The cause reported in the messages, or null to publish none.</param>
+    /// <param name="hour">The full hour up to which days are counted.</param>
+    /// <param name="cancellation">Cancels the scan. The next run continues the work.</param>
     public async Task ReviewAsync(
         Audience audience,
         CompiledRule rule,
@@ -142,8 +142,8 @@ internal sealed class AudienceScan(NpgsqlDataSource database, Outbox outbox, Tim
     }
 }
 
-/// <summary>Whom a condition takes.</summary>
-/// <param name="Size">How many.</param>
-/// <param name="Consenting">How many consented to the purpose.</param>
-/// <param name="Sample">Some of them.</param>
+/// <summary>The customers that a condition matches.</summary>
+/// <param name="Size">The number of matching customers.</param>
+/// <param name="Consenting">The number of customers who consented to the purpose.</param>
+/// <param name="Sample">A sample of the matching customers.</param>
 internal sealed record AudienceSize(long Size, long Consenting, IReadOnlyList<CustomerProfile> Sample);

@@ -5,10 +5,10 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Saved conditions, and whom they have taken: what requests ask of <c>audiences</c>.</summary>
+/// <summary>Reads and writes audiences and their members for the API.</summary>
 internal sealed class AudienceStore(NpgsqlDataSource database)
 {
-    // A consent that was withdrawn counts at once, also where the customer's profile still waits to be made again.
+    // A withdrawn consent takes effect immediately, even before the customer's profile is rebuilt.
     private const string Consenting = """
         exists (select from consents c
                 where c.customer_id = m.customer_id and c.purpose = a.purpose and c.granted)
@@ -25,8 +25,8 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
         from audiences a
         """;
 
-    /// <summary>Saves an audience, which the job of profiles fills.</summary>
-    /// <returns>False if another that is followed has its name, or there are as many as may be.</returns>
+    /// <summary>Saves an audience. The profile job fills it later.</summary>
+    /// <returns>False if an active audience has the same name or the maximum number has been reached.</returns>
     public async Task<bool> TryAddAsync(Audience audience, int most, CancellationToken cancellation)
     {
         const string Sql = """
@@ -56,7 +56,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <summary>Audiences after a cursor, in the order of their making.</summary>
+    /// <summary>Returns the audiences after a cursor, in creation order.</summary>
     public async Task<IReadOnlyList<Audience>> ListAsync(
         Guid after, int count, bool retired, CancellationToken cancellation)
     {
@@ -76,7 +76,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// Members after a cursor, by id, with the time at which they came in; without the control group.
+    /// Returns the members after a cursor with their entry times, ordered by id and excluding the control group.
     /// </summary>
     public async Task<IReadOnlyList<(string CustomerId, DateTimeOffset EnteredAt)>> ReadMembersAsync(
         Guid audienceId, string after, int count, CancellationToken cancellation)
@@ -93,7 +93,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
             Sql, new { audienceId, after, count }, cancellation);
     }
 
-    /// <summary>Follows an audience no longer; its members are deleted within the hour.</summary>
+    /// <summary>Retires an audience. Its members are deleted within the hour.</summary>
     public async Task RetireAsync(Guid audienceId, DateTimeOffset now, CancellationToken cancellation)
     {
         await database.ExecuteAsync(
@@ -102,7 +102,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <summary>Names of own traits, and the full hour that days are counted to.</summary>
+    /// <summary>Returns the names of custom traits and the full hour up to which days are counted.</summary>
     public async Task<(string[] Traits, DateTimeOffset Hour)> ReadFieldsAsync(CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -111,7 +111,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
         return ([.. await answers.ReadAsync<string>()], await answers.ReadSingleAsync<DateTime>());
     }
 
-    /// <summary>How many customers consented to each purpose.</summary>
+    /// <summary>Returns the number of customers who consented to each purpose.</summary>
     public async Task<IReadOnlyDictionary<string, long>> CountConsentsAsync(CancellationToken cancellation)
     {
         var rows = await database.QueryAsync<(string Purpose, long Customers)>(
@@ -121,7 +121,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
         return rows.ToDictionary(row => row.Purpose, row => row.Customers);
     }
 
-    /// <summary>Whether a standard or custom event is stored at all.</summary>
+    /// <summary>Returns whether any standard or custom event with the name is stored.</summary>
     public async Task<bool> HasHappenedAsync(string name, CancellationToken cancellation)
     {
         const string Sql = """
@@ -133,7 +133,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
             Sql, new { name, standard = StandardEvents.Find(name)?.Name ?? name }, cancellation);
     }
 
-    /// <summary>Names that products have as category or brand.</summary>
+    /// <summary>Returns whether any product has the category or brand.</summary>
     public async Task<bool> IsSoldAsync(string categoryOrBrand, CancellationToken cancellation)
     {
         return await database.ExecuteScalarAsync<bool>(

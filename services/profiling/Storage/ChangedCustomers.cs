@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Customers whose profile needs an update: table <c>changed_customers</c>.</summary>
+/// <summary>Tracks the customers whose profiles need an update, in the <c>changed_customers</c> table.</summary>
 internal sealed class ChangedCustomers(NpgsqlDataSource database)
 {
     /// <summary>Marks every customer.</summary>
@@ -16,15 +16,15 @@ internal sealed class ChangedCustomers(NpgsqlDataSource database)
         await database.ExecuteAsync(Sql, null, cancellation, timeoutSeconds: 0);
     }
 
-    /// <summary>Whether anybody is marked, for whatever reason.</summary>
+    /// <summary>Returns whether any customer is marked, for any reason.</summary>
     public Task<bool> IsAnyMarkedAsync(CancellationToken cancellation) => database.ExecuteScalarAsync<bool>(
         "select min(customer_id) is not null from changed_customers", null, cancellation);
 
     /// <summary>
-    /// Marks every customer with orders, once when the shop's newest order is of another day: time has passed in the
-    /// shop, and with it their recency changed.
+    /// Marks every customer with orders, once each time the shop's newest order falls on a new day, because their
+    /// recency has changed.
     /// </summary>
-    /// <returns>How many it marked.</returns>
+    /// <returns>The number of customers marked.</returns>
     public async Task<int> MarkAgedAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -41,9 +41,10 @@ internal sealed class ChangedCustomers(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// Whether the import of a history is through: none of it came for a while, or some of it has waited for long.
+    /// Returns whether an import counts as finished: nothing has arrived for a while, or part of it has waited too
+    /// long.
     /// </summary>
-    /// <returns>Null if nothing of an import waits.</returns>
+    /// <returns>Null if no imported changes are waiting.</returns>
     public async Task<bool?> IsImportThroughAsync(
         TimeSpan pause, TimeSpan longestWait, CancellationToken cancellation)
     {
@@ -57,7 +58,7 @@ internal sealed class ChangedCustomers(NpgsqlDataSource database)
             Sql, new { Pause = pause.TotalSeconds, LongestWait = longestWait.TotalSeconds }, cancellation);
     }
 
-    /// <summary>How many customers there are, and how many wait for their profile.</summary>
+    /// <summary>Returns the number of customers and the number of profiles waiting for an update.</summary>
     public async Task<ProfileBacklog> ReadBacklogAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -69,12 +70,12 @@ internal sealed class ChangedCustomers(NpgsqlDataSource database)
     }
 }
 
-/// <summary>How far profiles are.</summary>
+/// <summary>The progress of profile updates.</summary>
 internal sealed record ProfileBacklog
 {
-    /// <summary>Profiles that wait for an update.</summary>
+    /// <summary>The number of profiles waiting for an update.</summary>
     public required long Waiting { get; init; }
 
-    /// <summary>Customers known.</summary>
+    /// <summary>The number of known customers.</summary>
     public required long Customers { get; init; }
 }

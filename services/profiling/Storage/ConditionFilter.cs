@@ -6,15 +6,16 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// What the database can judge of a condition, so that it need not send all customers. Whom it leaves out the condition
-/// does not take; the others are judged by the condition itself. What SQL cannot say as exactly is not asked there.
+/// Translates a condition into a SQL pre-filter, so that the database does not have to return all customers. The filter
+/// never excludes a matching customer, and the compiled condition evaluates the rest. Parts that SQL cannot express
+/// exactly are omitted.
 /// </summary>
 internal sealed class ConditionFilter
 {
     private readonly CustomerValues _values;
     private readonly List<string> _texts = [];
 
-    /// <param name="values">The fields of the condition.</param>
+    /// <param name="values">The fields that the condition uses.</param>
     /// <param name="condition">The condition.</param>
     public ConditionFilter(CustomerValues values, Expression condition)
     {
@@ -26,13 +27,17 @@ internal sealed class ConditionFilter
         IsWhole = !judged.Contains(null);
     }
 
-    /// <summary>Over the tables of <see cref="CustomerValues"/>; not true for whom it leaves out.</summary>
+    /// <summary>
+    /// The SQL predicate over the tables of <see cref="CustomerValues"/>. It is false or null for excluded customers.
+    /// </summary>
     public string Sql { get; }
 
-    /// <summary>Whether <see cref="Sql"/> says all of the condition, so that nobody else need judge.</summary>
+    /// <summary>
+    /// Whether <see cref="Sql"/> expresses the entire condition, so that no further evaluation is needed.
+    /// </summary>
     public bool IsWhole { get; }
 
-    /// <summary>Adds what <see cref="Sql"/> refers to.</summary>
+    /// <summary>Adds the parameters that <see cref="Sql"/> uses.</summary>
     public void AddParameters(NpgsqlCommand command, DateTimeOffset hour)
     {
         command.Parameters.Add(new NpgsqlParameter<DateTime>("hour", hour.UtcDateTime));
@@ -42,8 +47,8 @@ internal sealed class ConditionFilter
         }
     }
 
-    // What is missing fits nothing: null does for that, and lets the database plan by its statistics, but where "not"
-    // turns it round. Null if SQL cannot say it.
+    // A missing value matches nothing. SQL null behaves the same way and lets the planner use statistics, except under
+    // "not", where coalesce is needed. Returns null if SQL cannot express the part.
     private string? Judge(Expression part, bool isTurned = false) => part switch
     {
         BooleanLiteral known => known.Value ? "true" : "false",

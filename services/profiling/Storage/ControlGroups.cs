@@ -4,12 +4,14 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// Compares members with the control group, each since they entered: table <c>audience_entries</c>.
+/// Compares an audience's members with its control group from the time each entered, using the <c>audience_entries</c>
+/// table.
 /// </summary>
 internal sealed class ControlGroups(NpgsqlDataSource database)
 {
     /// <summary>
-    /// Whoever was once in counts, still in or not: a purchase is what takes many out. Refunds are taken off.
+    /// Returns the results of both groups, net of refunds. Former members are included, because a purchase is what
+    /// removes many customers from an audience.
     /// </summary>
     public async Task<IReadOnlyList<GroupResult>> ReadAsync(Guid audienceId, CancellationToken cancellation)
     {
@@ -37,7 +39,7 @@ internal sealed class ControlGroups(NpgsqlDataSource database)
     }
 }
 
-/// <summary>What a group did, a customer in the mean. Money is in minor units of the base currency.</summary>
+/// <summary>The mean results per customer of a group. Amounts are in minor units of the base currency.</summary>
 internal sealed record GroupResult
 {
     public required bool IsControl { get; init; }

@@ -3,10 +3,10 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Counts custom events and interactions by customer or browser: table <c>custom_events</c>.</summary>
+/// <summary>Counts custom events and interactions by customer or browser, in the <c>custom_events</c> table.</summary>
 internal static class CustomEventStore
 {
-    /// <summary>Adds to a batch what is not of robots and not of erased customers.</summary>
+    /// <summary>Adds the counts to a batch. The events must exclude bots and erased customers.</summary>
     public static void Add(NpgsqlBatch batch, IEnumerable<(Owner Owner, string Name, DateTimeOffset At)> events)
     {
         const string Sql = """

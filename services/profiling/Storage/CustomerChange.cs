@@ -4,47 +4,52 @@ using Ecom.Contracts.Orders;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Whose something is: a customer's, or a browser's in which nobody had signed in.</summary>
-/// <param name="Id">Customer id or anonymous id.</param>
-/// <param name="IsBrowser">Which of the two.</param>
+/// <summary>The owner of an event: a customer, or a browser in which nobody had signed in.</summary>
+/// <param name="Id">The customer id or anonymous id.</param>
+/// <param name="IsBrowser">Whether the id is an anonymous id.</param>
 internal readonly record struct Owner(string Id, bool IsBrowser)
 {
-    /// <summary>Tells both kinds apart in one column.</summary>
+    /// <summary>The id with a prefix that distinguishes both kinds in one column.</summary>
     public string Key => (IsBrowser ? "b:" : "c:") + Id;
 
-    /// <summary>The time in the key of stored counts. A customer's are totals; a browser's stay separable.</summary>
+    /// <summary>
+    /// Returns the time in the key of stored counts. A customer's counts are totals, while a browser's are stored by
+    /// time so that they can be separated later.
+    /// </summary>
     public DateTimeOffset StoredTime(DateTimeOffset at) =>
         IsBrowser ? DateTimeOffset.FromUnixTimeMilliseconds(at.ToUnixTimeMilliseconds()) : DateTimeOffset.UnixEpoch;
 
-    /// <summary>The customer if one is named, else the browser; null if neither is.</summary>
+    /// <summary>Returns the customer if there is one, otherwise the browser, or null if there is neither.</summary>
     public static Owner? Of(string? customer, string? anonymous) =>
         customer is not null ? new Owner(customer, IsBrowser: false)
         : anonymous is not null ? new Owner(anonymous, IsBrowser: true)
         : null;
 }
 
-/// <summary>What some messages say of one customer or browser.</summary>
+/// <summary>The combined effect of some messages on one customer or browser.</summary>
 internal sealed record CustomerChange
 {
     public required Owner Owner { get; init; }
 
-    /// <summary>The last visit; null if there was none.</summary>
+    /// <summary>The time of the last visit, or null if there was none.</summary>
     public DateTimeOffset? LastSeenAt { get; init; }
 
     public long Views { get; init; }
 
     public long Carts { get; init; }
 
-    /// <summary>Whether others may act on it: neither a visit nor a part of an import.</summary>
+    /// <summary>
+    /// Whether other services may react to the change, because it is neither a visit nor part of an import.
+    /// </summary>
     public bool IsLive { get; init; }
 
-    /// <summary>Whether there were only visits.</summary>
+    /// <summary>Whether the change consists only of visits.</summary>
     public bool IsVisit { get; init; }
 
-    /// <summary>Whether all of it was imported.</summary>
+    /// <summary>Whether the change consists only of imported events.</summary>
     public bool IsImported { get; init; }
 
-    /// <summary>One change for each customer and browser that messages name, later ones over earlier ones.</summary>
+    /// <summary>Returns one merged change for each customer and browser in the messages.</summary>
     public static CustomerChange[] Of(IEnumerable<object> messages) =>
         [.. messages.SelectMany(Of).GroupBy(change => change.Owner).Select(same => same.Aggregate(Join))];
 
@@ -69,7 +74,7 @@ internal sealed record CustomerChange
     private static CustomerChange[] Touch(Owner? owner, bool backfill) =>
         owner is { } known ? [new() { Owner = known, IsLive = !backfill, IsImported = backfill }] : [];
 
-    // For other customers of the browser nothing has happened that is worth an announcement.
+    // Nothing worth publishing has happened to the browser's other customers.
     private static IEnumerable<CustomerChange> Identify(CustomerIdentified identified) =>
     [
         .. Touch(Owner.Of(identified.CustomerId, null), identified.Backfill),
@@ -91,7 +96,7 @@ internal sealed record CustomerChange
         };
     }
 
-    // Servers send such events too, as of mails: nobody was in the shop for certain.
+    // Servers send such events too (about e-mails, for example), so they do not set the time of the last visit.
     private static CustomerChange Happen(IGrouping<Owner?, CustomEvent> events) => new()
     {
         Owner = events.Key!.Value,

@@ -11,16 +11,15 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// Takes in what customers did, and what was done in browsers where nobody had signed in: tables <c>customers</c>,
-/// <c>consents</c>, <c>browsers</c>, <c>customer_browsers</c>, <c>browser_visits</c>, <c>orders</c>,
-/// <c>cancelled_orders</c> and <c>refunds</c>. Messages of all queues are written together, and each customer whom they
-/// concern is marked as changed.
+/// Records the activity of customers and anonymous browsers in the tables <c>customers</c>, <c>consents</c>,
+/// <c>browsers</c>, <c>customer_browsers</c>, <c>browser_visits</c>, <c>orders</c>, <c>cancelled_orders</c> and
+/// <c>refunds</c>. Messages from all queues are written in batches, and each affected customer is marked as changed.
 /// </summary>
 internal sealed class CustomerHistory
 {
     private const int MostMessages = 256;
 
-    // Profiles follow twice a second: so long, visits of many customers become one change each.
+    // Profiles are refreshed twice a second, so visits can wait this long to be merged into one change per customer.
     private static readonly TimeSpan _gathering = TimeSpan.FromMilliseconds(250);
 
     private readonly NpgsqlDataSource _database;
@@ -38,8 +37,8 @@ internal sealed class CustomerHistory
         };
     }
 
-    /// <summary>Records a message once, together with others.</summary>
-    /// <param name="entry">Its mark in the inbox.</param>
+    /// <summary>Records a message exactly once, batched with other messages.</summary>
+    /// <param name="entry">The message's inbox entry.</param>
     /// <param name="message">An order, a cancellation, a refund, an identification, or interactions.</param>
     /// <param name="cancellation">Stops waiting.</param>
     public Task RecordAsync(InboxEntry entry, object message, CancellationToken cancellation) =>
@@ -100,7 +99,7 @@ internal sealed class CustomerHistory
         .Where(one => one.Owner is not null)
         .Select(one => (one.Owner!.Value, one.Did.Name, one.Did.OccurredAt));
 
-    // Read under the lock, which an erasure waits for: whoever is not erased by then is deleted after this commit.
+    // Read under the lock that erasures wait for. A customer who is not erased by now is deleted after this commit.
     private async Task<ErasedSet> FindErasedAsync(
         NpgsqlConnection connection, IReadOnlyCollection<CustomerChange> changes, CancellationToken cancellation)
     {
@@ -112,7 +111,7 @@ internal sealed class CustomerHistory
         return await question.ReadAsync(reader, cancellation);
     }
 
-    // The order of an erased customer stays: as a basket of nobody.
+    // An erased customer's order is stored as an anonymous basket.
     private static void AddOrders(NpgsqlBatch batch, OrderPlaced[] orders, ErasedSet gone)
     {
         const string Sql = """
@@ -141,7 +140,7 @@ internal sealed class CustomerHistory
         }
     }
 
-    // A cancellation may come before its order, and need not name the customer.
+    // A cancellation may arrive before its order, and may not include the customer.
     private static void AddCancellations(NpgsqlBatch batch, OrderCancelled[] cancellations)
     {
         const string Cancel = """
@@ -205,8 +204,9 @@ internal sealed class CustomerHistory
         }
     }
 
-    // In key order, so that two replicas never wait for each other in a circle. Whoever writes about a browser or links
-    // it holds its row from here on: of two at once, the later one sees what the other did, and marks whom it concerns.
+    // Rows are locked in key order to prevent deadlocks between replicas. A writer that records or links a browser
+    // holds its row from here on, so the later of two concurrent writers sees the other's changes and marks the
+    // affected customers.
     private static void AddBrowsers(NpgsqlBatch batch, CustomerChange[] changes)
     {
         const string Sql = """
@@ -330,7 +330,7 @@ internal sealed class CustomerHistory
     private static bool IsDiscounted(OrderPlaced order) => order.Coupons.Count > 0 || order.Lines.Any(line =>
         line.Coupon is not null || line.ListPrice?.BaseAmount > line.UnitPrice.BaseAmount);
 
-    // Null for what belongs to nobody, or to somebody who was erased.
+    // Returns null if the event has no owner or its owner was erased.
     private static Owner? Living(string? customer, string? anonymous, DateTimeOffset at, ErasedSet gone) =>
         Owner.Of(customer, anonymous) is { } owner && !gone.Covers(owner.Id, at) ? owner : null;
 

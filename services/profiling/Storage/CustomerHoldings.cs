@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>What is held about a customer besides the profile, for an export.</summary>
+/// <summary>Reads the data stored about a customer besides the profile, for an export.</summary>
 internal sealed class CustomerHoldings(NpgsqlDataSource database)
 {
     public Task<IReadOnlyList<HeldAudience>> ReadAudiencesAsync(string customerId, CancellationToken cancellation)
@@ -41,7 +41,7 @@ internal sealed class CustomerHoldings(NpgsqlDataSource database)
     }
 }
 
-/// <summary>An audience that a customer is in.</summary>
+/// <summary>An audience that a customer belongs to.</summary>
 internal sealed record HeldAudience
 {
     public required string Audience { get; init; }
@@ -51,11 +51,11 @@ internal sealed record HeldAudience
     public required DateTimeOffset EnteredAt { get; init; }
 }
 
-/// <summary>A product that a customer had to do with.</summary>
+/// <summary>A product that a customer interacted with.</summary>
 internal sealed record HeldProduct
 {
     public required string ProductId { get; init; }
 
-    /// <summary>Null if it is unknown.</summary>
+    /// <summary>The product name, or null if it is unknown.</summary>
     public required string? Name { get; init; }
 }

@@ -4,10 +4,10 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Reads the orders and visits that customers are scored by.</summary>
+/// <summary>Reads the orders and visits from which customers are scored.</summary>
 internal static class CustomerPasts
 {
-    // By customer, so that the rows of each follow each other.
+    // Ordered by customer, so that each customer's rows are adjacent.
     private const string Orders = """
         select own.customer_id, (date_part('epoch', own.placed_at) * 1000)::bigint,
                greatest(0, own.spent - coalesce(back.amount, 0))::float8, cardinality(own.products)
@@ -23,8 +23,8 @@ internal static class CustomerPasts
         """;
 
     /// <summary>
-    /// Customers' orders that were not cancelled, the oldest first, less what was sent back; nobody without any, and
-    /// nobody who withdrew "profiling"; with visits since an instant.
+    /// Returns each customer's non-cancelled orders (oldest first, net of refunds) and their visits since the given
+    /// time. Customers without orders and those who withdrew "profiling" consent are omitted.
     /// </summary>
     public static async Task<IReadOnlyDictionary<string, CustomerPast>> ReadAsync(
         NpgsqlConnection connection,

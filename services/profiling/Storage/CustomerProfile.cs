@@ -5,61 +5,67 @@ using Ecom.Profiling.Audiences;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>All that is known of a customer, as it is served.</summary>
+/// <summary>A customer's profile.</summary>
 internal sealed record CustomerProfile
 {
     private static readonly Dictionary<string, string> _none = [];
 
     public required string CustomerId { get; init; }
 
-    /// <summary>ISO 3166 country; null if unknown.</summary>
+    /// <summary>The ISO 3166 country code, or null if it is unknown.</summary>
     public string? Country { get; init; }
 
-    /// <summary>State, county etc., as stated; null if unknown.</summary>
+    /// <summary>The state, county or other region as provided, or null if it is unknown.</summary>
     public string? Region { get; init; }
 
-    /// <summary>City as stated; null if unknown.</summary>
+    /// <summary>The city as provided, or null if it is unknown.</summary>
     public string? City { get; init; }
 
-    /// <summary>Null if unknown.</summary>
+    /// <summary>The year of birth, or null if it is unknown.</summary>
     public int? BirthYear { get; init; }
 
-    /// <summary>"female", "male" or "other"; null if unknown.</summary>
+    /// <summary>One of "female", "male" or "other", or null if it is unknown.</summary>
     public string? Gender { get; init; }
 
-    /// <summary>The newest that the customer said about each purpose.</summary>
+    /// <summary>The customer's latest consent choice for each purpose.</summary>
     public IReadOnlyList<Consent> Consents { get; init; } = [];
 
-    /// <summary>The shop's own traits by name.</summary>
+    /// <summary>The shop's custom traits by name.</summary>
     public IReadOnlyDictionary<string, string> Traits { get; init; } = _none;
 
     public DateTimeOffset? RegisteredAt { get; init; }
 
-    /// <summary>Name of the segment; null before a segmentation was promoted, or without orders.</summary>
+    /// <summary>
+    /// The name of the segment. Null if no segmentation has been promoted or the customer has no orders.
+    /// </summary>
     public string? Segment { get; init; }
 
-    /// <summary>Version of the segmentation; null as above.</summary>
+    /// <summary>The version of the segmentation that assigned the segment, or null if there is no segment.</summary>
     public int? SegmentVersion { get; init; }
 
     public DateTimeOffset? SegmentSince { get; init; }
 
-    /// <summary>Orders that were not cancelled.</summary>
+    /// <summary>The number of orders that were not cancelled.</summary>
     public required int Orders { get; init; }
 
-    /// <summary>Minor units of the base currency, cancelled orders left out, refunds not taken off.</summary>
+    /// <summary>The total of non-cancelled orders before refunds, in minor units of the base currency.</summary>
     public required long Spent { get; init; }
 
-    /// <summary>Minor units that went back, cancelled orders left out here too.</summary>
+    /// <summary>The total refunded for non-cancelled orders, in minor units of the base currency.</summary>
     public required long Refunded { get; init; }
 
     public DateTimeOffset? FirstOrderAt { get; init; }
 
     public DateTimeOffset? LastOrderAt { get; init; }
 
-    /// <summary>Whole days from the last order to the shop's newest one; null without orders.</summary>
+    /// <summary>
+    /// The number of full days from the customer's last order to the shop's newest order. Null if there are no orders.
+    /// </summary>
     public int? RecencyDays { get; init; }
 
-    /// <summary>Whole days from the first order to the shop's newest one; null without orders.</summary>
+    /// <summary>
+    /// The number of full days from the customer's first order to the shop's newest order. Null if there are no orders.
+    /// </summary>
     public int? AgeDays { get; init; }
 
     public DateTimeOffset? LastSeenAt { get; init; }
@@ -70,31 +76,34 @@ internal sealed record CustomerProfile
     /// <summary>The number of additions to the cart.</summary>
     public required long Carts { get; init; }
 
-    /// <summary>What the customer likes.</summary>
+    /// <summary>The customer's interests.</summary>
     public CustomerInterests Interests { get; init; } = new();
 
-    /// <summary>What the customer will do; null if nothing is known yet. The last that is written.</summary>
+    /// <summary>
+    /// The predictions for the customer, or null if there are none yet. Always serialized after the other stored
+    /// fields.
+    /// </summary>
     [JsonPropertyOrder(1)]
     public ScoredCustomer? Predictions { get; init; }
 
-    /// <summary>What to offer next; absent unless it was asked for.</summary>
+    /// <summary>The products to offer next. Present only if they were requested.</summary>
     [JsonPropertyOrder(2)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<NextProduct>? NextProducts { get; init; }
 
-    /// <summary>What the customer consented to, unless they withdrew "profiling".</summary>
+    /// <summary>The purposes that the customer consented to. Empty if they withdrew "profiling" consent.</summary>
     [JsonIgnore]
     public string[] Purposes { get; init; } = [];
 
-    /// <summary>Whether the customer withdrew "profiling".</summary>
+    /// <summary>Whether the customer withdrew "profiling" consent.</summary>
     [JsonIgnore]
     public bool Objects => Consents.Any(consent => consent is { Purpose: "profiling", Granted: false });
 
-    /// <summary>What the customer paid in the end: orders after refunds.</summary>
+    /// <summary>The total of orders after refunds.</summary>
     [JsonIgnore]
     public long Kept => Spent - Refunded;
 
-    /// <summary>What segmentation goes by; null without orders.</summary>
+    /// <summary>Returns the inputs for segmentation, or null if the customer has no orders.</summary>
     public RfmValues? ToRfm() =>
         RecencyDays is { } days ? new RfmValues(0, days, Orders, Kept) { AgeDays = AgeDays } : null;
 }

@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Predicts what customers will do, and stores it: table <c>predictions</c>.</summary>
+/// <summary>Computes predictions for customers and stores them in the <c>predictions</c> table.</summary>
 internal sealed class CustomerScores(
     NpgsqlDataSource database,
     ErasedIds erased,
@@ -18,11 +18,13 @@ internal sealed class CustomerScores(
     private const int Year = 365;
     private const long Day = 86_400_000;
 
-    // Fewer are done before a second thread has begun.
+    // Fewer customers than this are scored before a second thread could start.
     private const int WorthThreads = 500;
 
-    /// <summary>Predicts some customers by the models that serve, and keeps it in the open transaction.</summary>
-    /// <returns>By customer; without those who have not ordered, or who object.</returns>
+    /// <summary>
+    /// Scores customers with the current models and stores the predictions in the current transaction.
+    /// </summary>
+    /// <returns>The predictions by customer, omitting those who have no orders or object to profiling.</returns>
     public async Task<IReadOnlyDictionary<string, ScoredCustomer>> ScoreAsync(
         NpgsqlConnection connection, IReadOnlyCollection<string> customerIds, CancellationToken cancellation)
     {
@@ -33,7 +35,8 @@ internal sealed class CustomerScores(
             return new Dictionary<string, ScoredCustomer>();
         }
 
-        // After a start, models may not be loaded yet. What they predicted stays, or audiences would lose members.
+        // After startup the models may not be loaded yet. Retain their earlier predictions, or audiences would lose
+        // members.
         var kept = stored.Where(one => one.ModelVersion is not null || lifetimes.Last is null)
             .ToDictionary(one => one.CustomerId);
         var since = PredictionStore.SinceOf(now);
@@ -56,8 +59,12 @@ internal sealed class CustomerScores(
         return found;
     }
 
-    /// <summary>Predicts the customers after one, by id, and puts it where it is served from.</summary>
-    /// <returns>The last one, and how many could be predicted; null if there is nobody after.</returns>
+    /// <summary>
+    /// Scores the next page of customers by id, and writes the predictions to the database and the cache.
+    /// </summary>
+    /// <returns>
+    /// The last customer id and the number of customers scored, or null if there are no more customers.
+    /// </returns>
     public async Task<(string Last, int Predicted)?> ScoreNextAsync(
         string after, int count, CancellationToken cancellation)
     {
@@ -72,7 +79,7 @@ internal sealed class CustomerScores(
             return null;
         }
 
-        // Two at once, since the database uses one core for each.
+        // Two halves run concurrently, because the database uses one core per query.
         var predicted = await Task.WhenAll(
             ids.Chunk((ids.Length + 1) / 2).Select(half => ScorePageAsync(half, cancellation)));
         return (ids[^1], predicted.Sum());
@@ -88,7 +95,7 @@ internal sealed class CustomerScores(
             await batch.ExecuteNonQueryAsync(cancellation);
         }
 
-        // Read under the lock: whoever is not erased by now is deleted after this commit.
+        // Read under the lock. A customer who is not erased by now is deleted after this commit.
         var gone = await erased.FindAsync(connection, ids, cancellation);
         var scored = await ScoreAsync(connection, [.. ids.Where(id => !gone.Contains(id))], cancellation);
         await cache.WriteAsync([.. scored.Values]);
@@ -110,7 +117,7 @@ internal sealed class CustomerScores(
             return null;
         }
 
-        // Somebody who came last month has not had a year to spend in.
+        // Average over the customer's actual age, because a recent customer has not had a full year to spend.
         var days = Math.Clamp((nowMs - orders[0].AtMs) / (double)Day, Quarter, Year);
         var spent = orders.Where(order => order.AtMs < nowMs && nowMs - order.AtMs <= Year * Day)
             .Sum(order => order.Value) * Quarter / days;

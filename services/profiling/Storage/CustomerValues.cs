@@ -7,7 +7,7 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// Reads what conditions name of customers, and nothing else: from <c>profiles</c> as <c>p</c>, and if need be from
+/// Reads only the customer fields that conditions use, from <c>profiles</c> (as <c>p</c>) and, if needed, from
 /// <c>customer_segments</c> and <c>predictions</c>.
 /// </summary>
 internal sealed class CustomerValues
@@ -15,8 +15,8 @@ internal sealed class CustomerValues
     private readonly (CustomerField Field, int Slot)[] _read;
     private readonly FeatureSchema _schema;
 
-    /// <param name="fields">All that there are.</param>
-    /// <param name="names">Those that are read.</param>
+    /// <param name="fields">All available fields.</param>
+    /// <param name="names">The names of the fields to read.</param>
     public CustomerValues(CustomerFields fields, IEnumerable<string> names)
     {
         _schema = fields.Language.Schema;
@@ -33,14 +33,17 @@ internal sealed class CustomerValues
                 ? "left join predictions s on s.customer_id = p.customer_id" : "");
     }
 
-    /// <summary>Columns of a query, each after a comma.</summary>
+    /// <summary>The select list, with a comma before each column.</summary>
     public string Columns { get; }
 
-    /// <summary>What has to be joined to <c>p</c>.</summary>
+    /// <summary>The joins that <c>p</c> needs for the columns.</summary>
     public string Joins { get; }
 
-    /// <summary>A field's value in SQL as <see cref="Read"/> gives it, with the full hour as <c>@hour</c>.</summary>
-    /// <returns>Null if it is only known when it was read.</returns>
+    /// <summary>
+    /// Returns the SQL for a field's value as <see cref="Read"/> would return it. <c>@hour</c> is the current full
+    /// hour.
+    /// </summary>
+    /// <returns>Null if the value cannot be computed in SQL.</returns>
     public string? ValueOf(string name)
     {
         var at = Array.FindIndex(_read, one => one.Field.Name == name);
@@ -54,7 +57,7 @@ internal sealed class CustomerValues
         };
     }
 
-    /// <summary>An empty vector, to be filled again and again.</summary>
+    /// <summary>Creates an empty vector that can be reused for every row.</summary>
     public (double[] Numbers, string?[] Texts) MakeVector()
     {
         var numbers = new double[_schema.NumberCount];
@@ -62,7 +65,7 @@ internal sealed class CustomerValues
         return (numbers, new string?[_schema.TextCount]);
     }
 
-    /// <summary>Adds what the columns refer to.</summary>
+    /// <summary>Adds the parameters that the columns use.</summary>
     public void AddParameters(NpgsqlCommand command)
     {
         foreach (var (at, (field, _)) in _read.Index().Where(one => one.Item.Field.Of is not null))
@@ -73,9 +76,9 @@ internal sealed class CustomerValues
 
     /// <summary>Reads a row.</summary>
     /// <param name="row">The row.</param>
-    /// <param name="first">Where <see cref="Columns"/> begin.</param>
-    /// <param name="hour">The full hour that days are counted to.</param>
-    /// <param name="vector">Takes the values.</param>
+    /// <param name="first">The ordinal of the first of <see cref="Columns"/>.</param>
+    /// <param name="hour">The full hour up to which days are counted.</param>
+    /// <param name="vector">The vector that receives the values.</param>
     public FeatureVector Read(
         NpgsqlDataReader row, int first, DateTimeOffset hour, (double[] Numbers, string?[] Texts) vector)
     {
@@ -91,7 +94,7 @@ internal sealed class CustomerValues
 
             vector.Numbers[slot] = !isKnown ? double.NaN : field.Form switch
             {
-                // What happened since the full hour is not a day old.
+                // An event after the full hour is 0 days old.
                 FieldForm.DaysSince => Math.Max(0, (hour.UtcDateTime - row.GetDateTime(first + at)).Days),
                 FieldForm.NumberInText => double.TryParse(
                     row.GetString(first + at), NumberStyles.Float, CultureInfo.InvariantCulture, out var number)

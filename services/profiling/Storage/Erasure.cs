@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Forgets a customer; their orders stay as baskets of nobody.</summary>
+/// <summary>Erases a customer's data. Their orders remain as anonymous baskets.</summary>
 internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased, ReturnedIds returned, ProfileCache cache)
 {
     private const string ErasePeriod = """
@@ -19,11 +19,12 @@ internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased, Retur
         """;
 
     /// <summary>
-    /// Deletes everything about a customer, and what was done in their browsers while nobody had signed in. When it
-    /// returns, no writer and no refresh that knew the customer before is under way any more, so nothing comes back.
+    /// Deletes all data about a customer, including the anonymous activity in their browsers. When it returns, no
+    /// writer or refresh that had seen the customer is still in flight, so nothing can reappear.
     /// </summary>
     /// <remarks>
-    /// Each step commits by itself: nobody else waits while this waits. One that fails in between is done again whole.
+    /// Each step commits separately, so that it blocks nobody while it waits. An erasure that fails partway is repeated
+    /// from the start.
     /// </remarks>
     public async Task EraseAsync(CustomerErased message, CancellationToken cancellation)
     {
@@ -46,7 +47,7 @@ internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased, Retur
             delete from customers where customer_id = @customerId;
             """;
 
-        // A refresh that is making this profile holds its rows: the first statement waits for its end.
+        // A refresh that is building this profile holds its rows, so the first statement waits for it to finish.
         const string Profile = """
             delete from changed_customers where customer_id = @customerId;
             delete from customer_segments where customer_id = @customerId;
@@ -81,7 +82,7 @@ internal sealed class Erasure(NpgsqlDataSource database, ErasedIds erased, Retur
         await connection.ExecuteAsync(Profile, new { customerId }, cancellation);
     }
 
-    /// <summary>Deletes erased customers who came back with an older state of Redis.</summary>
+    /// <summary>Deletes erased customers who reappeared when Redis restored an older state.</summary>
     public async Task EraseAgainAsync(CancellationToken cancellation)
     {
         var back = returned.FindAsync(ProfileCache.ProfilePrefix, cancellation)

@@ -5,7 +5,9 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Customers by who they are and what they bought. Whoever withdrew "profiling" is not counted.</summary>
+/// <summary>
+/// Groups customers by their attributes and purchases. Customers who withdrew "profiling" consent are excluded.
+/// </summary>
 internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
     private const int TimeoutSeconds = 120;
@@ -16,10 +18,12 @@ internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvi
             where n.customer_id = profiles.customer_id and n.purpose = 'profiling' and not n.granted)
         """;
 
-    /// <param name="by">One or more of <see cref="Grouping.Names"/>; each group is divided by the next of them.</param>
-    /// <param name="skip">Groups to leave out.</param>
-    /// <param name="limit">Most groups.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="by">
+    /// One or more of <see cref="Grouping.Names"/>. Each one subdivides the groups of the previous one.
+    /// </param>
+    /// <param name="skip">The number of groups to skip.</param>
+    /// <param name="limit">The maximum number of groups.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<CustomerGroup>> ReadAsync(
         IReadOnlyList<string> by, int skip, int limit, CancellationToken cancellation)
     {
@@ -27,7 +31,7 @@ internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvi
         Grouping[] groupings = [.. by.Select(name => Grouping.Of(name, fifths))];
         var columns = groupings.Select((_, at) => $"g{at}").ToArray();
 
-        // Bands in their order, texts by how many customers have them.
+        // Bands are sorted in their natural order, and strings by their number of customers.
         var order = groupings.Select((grouping, at) => grouping.Bands is null
             ? $"sum(count(*)) over (partition by {string.Join(", ", columns[..(at + 1)])}) desc, g{at}"
             : $"g{at}");
@@ -85,11 +89,11 @@ internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvi
     }
 }
 
-/// <summary>Customers who have something in common.</summary>
-/// <param name="Group">What it is, by name; null if it is unknown of them.</param>
-/// <param name="Customers">How many they are.</param>
-/// <param name="Buyers">Those who ordered.</param>
-/// <param name="Orders">Their orders.</param>
-/// <param name="Spent">What they spent and did not send back, minor units of the base currency.</param>
+/// <summary>A group of customers with the same attribute values.</summary>
+/// <param name="Group">The group's attribute values by name. A value is null if it is unknown.</param>
+/// <param name="Customers">The number of customers.</param>
+/// <param name="Buyers">The number of customers who ordered.</param>
+/// <param name="Orders">The number of orders.</param>
+/// <param name="Spent">The total spend after refunds, in minor units of the base currency.</param>
 internal sealed record CustomerGroup(
     IReadOnlyDictionary<string, string?> Group, int Customers, int Buyers, long Orders, long Spent);

@@ -7,19 +7,19 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// What customers like: what each event says of a product, table <c>touched_products</c>, when they are in the shop,
-/// table <c>active_hours</c>, and what products are.
+/// Stores the inputs of customer interests: weighted product interactions in <c>touched_products</c>, visit times in
+/// <c>active_hours</c>, and product details.
 /// </summary>
-/// <remarks>All weights are against an order, and halve in 60 days.</remarks>
+/// <remarks>Weights are relative to an order, which has weight 1, and have a half-life of 60 days.</remarks>
 internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
     private const double HalfLife = 60;
 
-    // Sent back after all: the order said something, but not that more of it is wanted.
+    // A refund slightly outweighs its order, because the customer does not want more of the product.
     private const double Returned = -1.2;
 
-    // Shares of less than a hundredth are left out. "offset 0" keeps the look-ups by owner: for a batch of customers
-    // the planner would rather read a whole table of a million rows.
+    // Shares below 0.01 are omitted. "offset 0" forces lookups by owner: for a batch of customers, the planner would
+    // otherwise scan a table of a million rows.
     private const string Liking = """
         with owners as (
             select customer_id, 'c:' || customer_id as owner, null::customer_browsers as link
@@ -82,14 +82,14 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
         where coalesce(liking.customer_id, bought.customer_id, habits.customer_id) is not null
         """;
 
-    // What is said of a product adds to what was said before.
+    // Interactions add to the product's existing weight.
     private const string Touched = """
         insert into touched_products (owner, product_id, at, weight)
         select * from unnest($1, $2, $3, $4) order by 1, 2, 3
         on conflict (owner, product_id, at) do update set weight = touched_products.weight + excluded.weight
         """;
 
-    // What is done in an hour adds to what was done in it before.
+    // Activity adds to the hour's existing counts.
     private const string Active = """
         insert into active_hours (owner, hour, at, views, carts, searches, device)
         select * from unnest($1, $2, $3, $4, $5, $6, $7) order by 1, 2, 3
@@ -104,7 +104,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
 
     private static readonly DateTimeOffset _begin = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    /// <summary>Adds to a batch what visits say, of customers and browsers that are not erased.</summary>
+    /// <summary>Adds interactions to a batch. They must exclude erased customers and browsers.</summary>
     public static void Add(NpgsqlBatch batch, IEnumerable<Interaction> visits)
     {
         (Owner Owner, Interaction Did)[] all =
@@ -146,7 +146,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
         }
     }
 
-    /// <summary>The interests of some customers, as JSON of <see cref="CustomerInterests"/>.</summary>
+    /// <summary>Returns the interests of the given customers, as the JSON of <see cref="CustomerInterests"/>.</summary>
     public async Task<IReadOnlyDictionary<string, string>> ReadAsync(
         NpgsqlConnection connection, IReadOnlyCollection<string> customerIds, CancellationToken cancellation)
     {
@@ -166,7 +166,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
         return rows.ToDictionary(row => row.Customer, row => row.Interests);
     }
 
-    /// <summary>Keeps what a product is. The highest version wins.</summary>
+    /// <summary>Stores a product's details. The highest version wins.</summary>
     public async Task KeepAsync(ProductChanged product, CancellationToken cancellation)
     {
         const string Sql = """
@@ -194,7 +194,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
             cancellation);
     }
 
-    /// <summary>Divides prices into thirds.</summary>
+    /// <summary>Assigns each product to the low, middle or high third of prices.</summary>
     public async Task LevelPricesAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -209,7 +209,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
         await database.ExecuteAsync(Sql, null, cancellation);
     }
 
-    /// <summary>Deletes what has faded, and hours that are no longer needed.</summary>
+    /// <summary>Deletes weights that have decayed and hours that are no longer needed.</summary>
     public async Task PruneAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -225,7 +225,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
             timeoutSeconds: 0);
     }
 
-    // One or two stars outweigh an order.
+    // A rating of one or two stars cancels or outweighs an order.
     private static double SaysOf(Interaction did) => did.Kind switch
     {
         InteractionKind.ProductViewed or InteractionKind.ProductClicked => 0.05,

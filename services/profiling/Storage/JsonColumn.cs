@@ -4,7 +4,7 @@ using Dapper;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Reads a column that holds JSON.</summary>
+/// <summary>Maps a JSON column to and from a value.</summary>
 internal sealed class JsonColumn<TValue> : SqlMapper.TypeHandler<TValue>
 {
     public override TValue Parse(object value) =>

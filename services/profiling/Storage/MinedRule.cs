@@ -1,22 +1,24 @@
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Baskets with all of the left side tend to have the right side too.</summary>
+/// <summary>
+/// An association rule: baskets that contain the entire antecedent tend to contain the consequent too.
+/// </summary>
 internal sealed record MinedRule
 {
     /// <summary>One of <see cref="Rules.RuleItems"/>.</summary>
     public required string Between { get; init; }
 
-    /// <summary>The segment whose baskets were counted; null for all.</summary>
+    /// <summary>The segment whose baskets were counted, or null for all baskets.</summary>
     public string? Segment { get; init; }
 
     public required string[] Antecedent { get; init; }
 
     public required string Consequent { get; init; }
 
-    /// <summary>Baskets with both sides.</summary>
+    /// <summary>The number of baskets that contain both sides.</summary>
     public required int Baskets { get; init; }
 
-    /// <summary>Baskets with the left side.</summary>
+    /// <summary>The number of baskets that contain the antecedent.</summary>
     public required int AntecedentBaskets { get; init; }
 
     public required double Support { get; init; }
@@ -28,11 +30,11 @@ internal sealed record MinedRule
     /// <summary>One of <see cref="Rules.RuleSource"/>.</summary>
     public required string Source { get; init; }
 
-    /// <summary>Chance to find a rule like this among all that were tried; null in runs of older versions.</summary>
+    /// <summary>The p-value, corrected for the number of rules tested. Null in runs of older versions.</summary>
     public double? PValue { get; init; }
 }
 
-/// <summary>What rules tell of a product.</summary>
+/// <summary>The product details that association rules need.</summary>
 internal sealed record RuleProduct
 {
     public required string ProductId { get; init; }

@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Deletes old copies of models that were replaced.</summary>
+/// <summary>Deletes the cached files of models that have been replaced.</summary>
 internal sealed class ModelSweep(
     NpgsqlDataSource database, ArtefactCache cache, TimeProvider clock, ILogger<ModelSweep> logger)
     : ArtefactSweep(Needed, database, cache, clock, logger)

@@ -5,12 +5,14 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>What customers had ordered at several times. Whoever withdrew "profiling" is left out.</summary>
+/// <summary>
+/// Reads customers' orders between several points in time. Customers who withdrew "profiling" consent are excluded.
+/// </summary>
 internal sealed class MovementStore(NpgsqlDataSource database)
 {
     private const int TimeoutSeconds = 120;
 
-    /// <summary>The shop's newest order at each time; null before the first.</summary>
+    /// <summary>Returns the time of the shop's newest order at each point, or null before the first order.</summary>
     public async Task<IReadOnlyList<DateTimeOffset?>> ReadNewestAsync(
         DateTimeOffset[] times, CancellationToken cancellation)
     {
@@ -23,9 +25,11 @@ internal sealed class MovementStore(NpgsqlDataSource database)
         return [.. newest.Select(at => (DateTimeOffset?)at)];
     }
 
-    /// <summary>Each customer's orders between the times; a refund counts from the time of its order on.</summary>
-    /// <param name="times">Ascending; orders after the last are left out.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <summary>
+    /// Returns each customer's orders between the points in time. A refund counts from the time of its order.
+    /// </summary>
+    /// <param name="times">The points in time, in ascending order. Orders after the last one are excluded.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async IAsyncEnumerable<IReadOnlyList<OrdersBetween>> ReadCustomersAsync(
         DateTimeOffset[] times, [EnumeratorCancellation] CancellationToken cancellation)
     {

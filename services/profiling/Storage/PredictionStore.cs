@@ -6,10 +6,10 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>What predictions of customers are made of: table <c>promoted_models</c>, and their orders.</summary>
+/// <summary>Reads the inputs of customer predictions: the <c>promoted_models</c> table and customers' orders.</summary>
 internal sealed class PredictionStore(NpgsqlDataSource database)
 {
-    /// <summary>Makes a promoted model the one that serves; an older promotion loses.</summary>
+    /// <summary>Makes a promoted model the current one. An older promotion is ignored.</summary>
     public async Task PromoteAsync(ModelPromoted promoted, CancellationToken cancellation)
     {
         const string Sql = """
@@ -34,7 +34,7 @@ internal sealed class PredictionStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <returns>Null before a first promotion.</returns>
+    /// <returns>Null before the first promotion.</returns>
     public async Task<PromotedSegmentation?> ReadCurrentAsync(string model, CancellationToken cancellation)
     {
         return await database.QuerySingleOrDefaultAsync<PromotedSegmentation>(
@@ -43,7 +43,9 @@ internal sealed class PredictionStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <summary>Orders and visits of one customer; nothing for somebody who withdrew "profiling".</summary>
+    /// <summary>
+    /// Returns a customer's orders and visits. They are empty if the customer withdrew "profiling" consent.
+    /// </summary>
     public async Task<CustomerPast> ReadPastAsync(
         string customerId, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -52,10 +54,12 @@ internal sealed class PredictionStore(NpgsqlDataSource database)
         return found.GetValueOrDefault(customerId) ?? new CustomerPast([], []);
     }
 
-    /// <summary>From when on visits count.</summary>
+    /// <summary>Returns the time from which visits are used.</summary>
     public static DateTimeOffset SinceOf(DateTimeOffset now) => now.AddDays(-CustomerRow.VisitDays);
 
-    /// <summary>What lifetime models learn from: all customers of a small shop, a part of a large one's.</summary>
+    /// <summary>
+    /// Returns the training data for lifetime models: all customers of a small shop, or a sample of a large one.
+    /// </summary>
     public async Task<IReadOnlyList<BuyingDays>> ReadBuyingDaysAsync(int most, CancellationToken cancellation)
     {
         const string Sql = """
@@ -70,7 +74,7 @@ internal sealed class PredictionStore(NpgsqlDataSource database)
         return await database.QueryAsync<BuyingDays>(Sql, new { most }, cancellation);
     }
 
-    /// <summary>Customers after one, by id.</summary>
+    /// <summary>Returns the customer ids after the given one, in order.</summary>
     public static async Task<string[]> ReadCustomersAsync(
         NpgsqlConnection connection, string after, int count, CancellationToken cancellation)
     {

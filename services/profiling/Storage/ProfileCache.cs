@@ -4,8 +4,8 @@ using StackExchange.Redis;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// Profiles as they are served, two values per customer in Redis, since predictions are made for all at once; without
-/// time to live, since every change replaces them.
+/// Caches profiles in Redis. Each customer has two values, because predictions are refreshed separately for everyone.
+/// They have no time to live, because every change replaces them.
 /// </summary>
 internal sealed class ProfileCache(IConnectionMultiplexer redis)
 {
@@ -13,11 +13,11 @@ internal sealed class ProfileCache(IConnectionMultiplexer redis)
     public const string PredictionPrefix = "profiling:prediction:";
 
     /// <returns>
-    /// Null if it is not there, if another release wrote it in a form that is not known here, and while Redis is down.
+    /// Null if the profile is not cached, another release wrote it in an unknown format, or Redis is unavailable.
     /// </returns>
     public async Task<ProfileJson?> TryFindAsync(string customerId)
     {
-        // Without a connection a command would wait for one until its time is out.
+        // Without a connection, the command would wait until it times out.
         if (!redis.IsConnected)
         {
             return null;
@@ -31,7 +31,8 @@ internal sealed class ProfileCache(IConnectionMultiplexer redis)
         }
         catch (Exception error) when (error is RedisException or RedisTimeoutException or RedisCommandException)
         {
-            // The last: an id that begins with "}" makes no hash tag, so a cluster cannot read both keys together.
+            // RedisCommandException: an id that starts with "}" has no hash tag, so a cluster cannot read both keys
+            // together.
             return null;
         }
     }
@@ -49,13 +50,13 @@ internal sealed class ProfileCache(IConnectionMultiplexer redis)
         }));
     }
 
-    /// <summary>Replaces what customers will do, and nothing else of their profiles.</summary>
+    /// <summary>Replaces customers' predictions without changing the rest of their profiles.</summary>
     public async Task WriteAsync(IReadOnlyCollection<ScoredCustomer> scored)
     {
         using var span = RedisSpans.Start("SET", scored.Count);
         var database = redis.GetDatabase();
 
-        // One by one: a cluster takes no command with keys of several slots.
+        // One command per key, because a cluster rejects commands with keys in several slots.
         await Task.WhenAll(
             scored.Select(one => database.StringSetAsync(PredictionKey(one.CustomerId), ProfileJson.Write(one))));
     }

@@ -8,15 +8,13 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>
-/// A profile as the JSON that it is stored as, and an answer of it: nothing is read and written again on the way.
-/// </summary>
+/// <summary>A profile in its stored JSON form, which is written to the response without being deserialized.</summary>
 internal sealed class ProfileJson : IResult, IEndpointMetadataProvider
 {
     private static readonly byte[] _null = "null"u8.ToArray();
     private static readonly byte[] _end = "}"u8.ToArray();
 
-    // As answers are written.
+    // The same serializer options as for responses.
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
@@ -30,31 +28,31 @@ internal sealed class ProfileJson : IResult, IEndpointMetadataProvider
         ReadOnlyMemory<byte> profile, ReadOnlyMemory<byte> predictions, ReadOnlyMemory<byte> rest) =>
         (_profile, _predictions, _rest) = (profile, predictions, rest);
 
-    // The last member of a profile, which is stored without them.
+    // Predictions are the last member of a profile and are stored separately.
     private static ReadOnlySpan<byte> NoPredictions => "\"predictions\":null}"u8;
 
-    /// <summary>Puts together what is stored of a customer.</summary>
-    /// <param name="profile">The profile by <see cref="Write{TValue}"/>, without predictions.</param>
-    /// <param name="predictions">What the customer will do, by the same; empty if nothing is known.</param>
-    /// <returns>Null if it is not there, or was written by a release whose profiles had less.</returns>
+    /// <summary>Combines a customer's stored profile and predictions.</summary>
+    /// <param name="profile">The profile without predictions, serialized by <see cref="Write{TValue}"/>.</param>
+    /// <param name="predictions">The predictions, serialized in the same way. Empty if there are none.</param>
+    /// <returns>Null if the profile is missing or was written by a release with fewer fields.</returns>
     public static ProfileJson? Of(ReadOnlyMemory<byte> profile, ReadOnlyMemory<byte> predictions) =>
         profile.Span.EndsWith(NoPredictions)
             ? new ProfileJson(profile[..^"null}".Length], predictions.IsEmpty ? _null : predictions, _end)
             : null;
 
-    /// <summary>A profile that was just made.</summary>
+    /// <summary>Serializes a newly computed profile.</summary>
     public static ProfileJson Of(CustomerProfile profile) => Of(
         Write(profile with { Predictions = null }),
         profile.Predictions is { } predictions ? Write(predictions) : default)!;
 
-    /// <summary>The same with what to offer next; null if that is not known now.</summary>
+    /// <summary>Returns a copy with the products to offer next, which are null if they are unavailable.</summary>
     public ProfileJson With(IReadOnlyList<NextProduct>? products)
     {
         byte[] rest = [.. ",\"nextProducts\":"u8, .. products is null ? _null : Write(products), .. _end];
         return new ProfileJson(_profile, _predictions, rest);
     }
 
-    /// <summary>A profile or its predictions as they are stored.</summary>
+    /// <summary>Serializes a profile or its predictions for storage.</summary>
     public static byte[] Write<TValue>(TValue value) => JsonSerializer.SerializeToUtf8Bytes(value, _json);
 
     public static void PopulateMetadata(MethodInfo method, EndpointBuilder builder) =>
@@ -70,7 +68,7 @@ internal sealed class ProfileJson : IResult, IEndpointMetadataProvider
         await response.BodyWriter.FlushAsync(httpContext.RequestAborted);
     }
 
-    /// <summary>The profile itself.</summary>
+    /// <summary>Deserializes the profile.</summary>
     public CustomerProfile Read()
     {
         var whole = new ArrayBufferWriter<byte>();

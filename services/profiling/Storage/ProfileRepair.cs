@@ -23,8 +23,11 @@ internal sealed partial class ProfileRepair(
     private long _savedAt;
     private bool _isRefilling;
 
-    /// <summary>Only for the job that writes profiles, while none of its writes is under way.</summary>
-    /// <returns>Whether it found that Redis restarted or lost data.</returns>
+    /// <summary>
+    /// Checks for data loss and saves a checkpoint. Only the profile job may call it, while none of its writes is in
+    /// flight.
+    /// </summary>
+    /// <returns>Whether Redis restarted or lost data.</returns>
     public async Task<bool> FollowAsync(CancellationToken cancellation)
     {
         if (await epochs.TryReadAsync() is not { } epoch
@@ -39,7 +42,7 @@ internal sealed partial class ProfileRepair(
         var isLost = status.State != CheckpointState.Current;
         if (isLost)
         {
-            // Before the new epoch is stored, so that a failure here is tried again.
+            // Runs before the new epoch is stored, so that a failure here is retried.
             await erasure.EraseAgainAsync(cancellation);
             await MarkAsync(await FindPositionAsync(status, cancellation), epoch, cancellation);
         }
@@ -50,13 +53,13 @@ internal sealed partial class ProfileRepair(
         return isLost;
     }
 
-    /// <summary>Counts profiles as written, if any are missing.</summary>
+    /// <summary>Adds written profiles to the progress of a refill, if one is running.</summary>
     public Task AdvanceAsync(int count, CancellationToken cancellation) => _isRefilling
         ? database.ExecuteAsync(
             "update audience_clock set refill_done = refill_done + @count", new { count }, cancellation)
         : Task.CompletedTask;
 
-    /// <summary>Notes that no profile is missing, after a pass over all marked customers.</summary>
+    /// <summary>Records that the refill is complete, after a pass over all marked customers.</summary>
     public async Task EndAsync(CancellationToken cancellation)
     {
         if (_isRefilling)
@@ -76,7 +79,7 @@ internal sealed partial class ProfileRepair(
 
     private async Task MarkAsync(long? position, string epoch, CancellationToken cancellation)
     {
-        // From one position earlier: a replica that had just lost the job may still have been writing.
+        // Start one position earlier, because a replica that had just lost the lease may still have been writing.
         const string Since = """
             select customer_id from profiles where redis_position >= @position - 1
             union select customer_id from predictions where redis_position >= @position - 1
@@ -101,6 +104,6 @@ internal sealed partial class ProfileRepair(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Redis restarted or lost data: making {Count} profiles again")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Redis restarted or lost data: rebuilding {Count} profiles")]
     private partial void LogMarked(long count);
 }

@@ -5,15 +5,15 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Makes profiles again when customers changed, and all that follows from it.</summary>
+/// <summary>Rebuilds the profiles of changed customers, with their segments, predictions and audiences.</summary>
 internal sealed class ProfileStore(
     NpgsqlDataSource database, Outbox outbox, InterestStore interests, CustomerScores scores, AudienceMembers audiences)
 {
     /// <summary>
-    /// Computes a profile for a request. Only a refresh writes where profiles are served from, so that no newer one is
-    /// overwritten: it is asked to put this one there.
+    /// Computes a profile for a request and marks it for a refresh. Only a refresh writes to the cache, so that a newer
+    /// profile is never overwritten.
     /// </summary>
-    /// <returns>Null for a customer that nothing is known of.</returns>
+    /// <returns>Null for an unknown customer.</returns>
     public async Task<CustomerProfile?> FindAsync(string customerId, CancellationToken cancellation)
     {
         const string Ask = """
@@ -38,7 +38,7 @@ internal sealed class ProfileStore(
         return found;
     }
 
-    /// <summary>Profiles of some customers as last made, in order of their ids.</summary>
+    /// <summary>Returns the most recently built profiles of the given customers, ordered by id.</summary>
     public async Task<IReadOnlyList<CustomerProfile>> ReadAsync(
         IReadOnlyCollection<string> customerIds, CancellationToken cancellation)
     {
@@ -47,22 +47,25 @@ internal sealed class ProfileStore(
     }
 
     /// <summary>
-    /// Makes a batch of changed profiles again: takes the marks, computes, lets <paramref name="assign"/> give each its
-    /// segment and <paramref name="keep"/> put them where they are served from, and announces changes, all or nothing.
+    /// Rebuilds a batch of changed profiles atomically. It removes their marks, computes them, calls
+    /// <paramref name="assign"/> to set each segment and <paramref name="keep"/> to cache them, and publishes the
+    /// changes.
     /// </summary>
     /// <remarks>
-    /// No row that events change is held meanwhile. Changes during the batch add a mark, which the next one finds.
-    /// All is read as of one instant: what has no mark yet is not seen either, or a live change would pass for none.
-    /// A second refresh of the same customer waits for the first one's marks, and fails.
+    /// No row that events update is locked in the meantime. A change during the batch adds a mark for the next batch.
+    /// Everything is read from one snapshot, so a change is never seen without its mark, which would hide that it was
+    /// live. A concurrent refresh of the same customer waits for this one's marks and then fails.
     /// </remarks>
-    /// <param name="after">Customer id behind which the batch begins; empty text for the first.</param>
-    /// <param name="due">Which marks count.</param>
-    /// <param name="count">Most profiles of the batch.</param>
-    /// <param name="assign">Gives a profile its segment.</param>
-    /// <param name="keep">Puts profiles where they are served from.</param>
-    /// <param name="announce">What to announce of the batch.</param>
-    /// <param name="cancellation">Ends the work; nothing of the batch is done then.</param>
-    /// <returns>The customers of the batch, in order of their ids.</returns>
+    /// <param name="after">
+    /// The customer id after which the batch starts, or an empty string for the first batch.
+    /// </param>
+    /// <param name="due">The marks to process.</param>
+    /// <param name="count">The maximum number of profiles.</param>
+    /// <param name="assign">Assigns a segment to a profile.</param>
+    /// <param name="keep">Writes profiles to the cache.</param>
+    /// <param name="announce">Returns the messages to publish for the batch.</param>
+    /// <param name="cancellation">Cancels the operation and rolls back the batch.</param>
+    /// <returns>The ids of the batch's customers, in order.</returns>
     public async Task<IReadOnlyList<string>> RefreshAsync(
         string after,
         DueMarks due,
@@ -100,10 +103,10 @@ internal sealed class ProfileStore(
         return [.. causes.Keys];
     }
 
-    // The statement that takes the marks of a batch, and tells why each profile is due.
+    // Returns the statement that removes a batch of marks and reports why each profile is due.
     private static string TakeOf(DueMarks due)
     {
-        // As text, so that an index finds the few that are due among all that an import or visits have changed.
+        // The predicate is inlined, so that an index can find the few due marks among the many from imports or visits.
         var marks = due switch
         {
             DueMarks.News => "imported_at is null and not visit and (live or consent or by_clock)",
@@ -168,18 +171,21 @@ internal sealed class ProfileStore(
     }
 }
 
-/// <summary>Which marks make a profile due.</summary>
+/// <summary>Selects which change marks make a profile due for a refresh.</summary>
 internal enum DueMarks
 {
-    /// <summary>What customers did or did not do, but for visits; and not what concerns all.</summary>
+    /// <summary>
+    /// Changes in an individual customer's activity, consent or inactivity. Excludes visits and changes that affect all
+    /// customers.
+    /// </summary>
     News,
 
-    /// <summary>The same with visits.</summary>
+    /// <summary>The same changes, plus visits.</summary>
     NewsAndVisits,
 
-    /// <summary>All but visits and imports.</summary>
+    /// <summary>All changes except visits and imports.</summary>
     AllButVisitsAndImports,
 
-    /// <summary>All but visits that were no import.</summary>
+    /// <summary>All changes except visits that were not imported.</summary>
     AllButVisits,
 }

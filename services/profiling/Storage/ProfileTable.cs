@@ -5,10 +5,11 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Makes profiles of what customers did, and keeps them: table <c>profiles</c>.</summary>
+/// <summary>Computes profiles from customer activity and stores them in the <c>profiles</c> table.</summary>
 internal static class ProfileTable
 {
-    // Whoever withdrew this is in no audience, prediction or report, whatever else they consented to.
+    // A customer who withdrew this consent is excluded from all audiences, predictions and reports, regardless of other
+    // consents.
     private const string Objects = """
         exists (
             select from consents n
@@ -20,7 +21,7 @@ internal static class ProfileTable
         refunded, first_order_at, last_order_at, recency_days, age_days, last_seen_at, views, carts, traits, interests
         """;
 
-    // Parameters: Ids, and Interests, of each as JSON, or null.
+    // Parameters: Ids, and Interests with each customer's interests as JSON or null.
     private const string Compute = $"""
         select c.customer_id,
                case when {Objects} or said.purposes is null then array[]::text[] else said.purposes end as purposes,
@@ -66,7 +67,9 @@ internal static class ProfileTable
         SqlMapper.AddTypeHandler(new JsonColumn<CustomerInterests>());
     }
 
-    /// <summary>Makes the profiles of some customers, with the segment that they have, and keeps them.</summary>
+    /// <summary>
+    /// Computes and stores the profiles of the given customers, and returns them with their current segments.
+    /// </summary>
     public static async Task<IReadOnlyList<CustomerProfile>> MakeAsync(
         NpgsqlConnection connection,
         IReadOnlyCollection<string> customerIds,
@@ -95,7 +98,7 @@ internal static class ProfileTable
         return await connection.QueryAsync<CustomerProfile>(Sql, ParametersOf(customerIds, interests), cancellation);
     }
 
-    /// <summary>Computes a profile without keeping it; null for a customer that nothing is known of.</summary>
+    /// <summary>Computes a profile without storing it. Returns null for an unknown customer.</summary>
     public static Task<CustomerProfile?> FindAsync(
         NpgsqlConnection connection,
         string customerId,
@@ -111,7 +114,7 @@ internal static class ProfileTable
             Sql, ParametersOf([customerId], interests), cancellation);
     }
 
-    /// <summary>Profiles as last made, in order of their ids.</summary>
+    /// <summary>Returns the most recently built profiles, ordered by id.</summary>
     public static async Task<IReadOnlyList<CustomerProfile>> ReadAsync(
         NpgsqlConnection connection, IReadOnlyCollection<string> customerIds, CancellationToken cancellation)
     {

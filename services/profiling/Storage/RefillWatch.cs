@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>Shows the progress of <see cref="ProfileRepair"/> in the health of every replica.</summary>
+/// <summary>Reports the progress of <see cref="ProfileRepair"/> in the health check of every replica.</summary>
 internal sealed class RefillWatch(
     NpgsqlDataSource database, RedisEpoch epochs, RefillCheck refill, ILogger<RefillWatch> logger)
     : Follower("the progress of profiles", TimeSpan.FromSeconds(2), logger)
@@ -16,7 +16,7 @@ internal sealed class RefillWatch(
             "select redis_epoch, refill_done, refill_expected from audience_clock", null, cancellation);
         if (whole is not null && await epochs.TryReadAsync() is { } epoch && epoch != whole)
         {
-            // The job has not counted the loss yet.
+            // The profile job has not measured the loss yet.
             refill.Report(0, null);
         }
         else if (expected is not null)

@@ -6,31 +6,35 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// What all customers did together, from the tables of profiles. Cancelled orders count nowhere; what was sent back is
-/// taken off where a customer's money is summed up. Whoever withdrew "profiling" is in none of it.
+/// Computes reports over all customers. Cancelled orders and customers who withdrew "profiling" consent are excluded,
+/// and refunds are subtracted from spend.
 /// </summary>
 internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
-    // Reports read all orders: a large shop's take seconds, and no page waits for them.
+    // Reports read all orders, which takes seconds in a large shop. No storefront page waits for them.
     private const int TimeoutSeconds = 120;
 
     private const string Refunds =
         "select customer_id, order_id, sum(amount) as amount from reported_refunds group by customer_id, order_id";
 
-    /// <summary>Days since the last order of each row of the grid.</summary>
+    /// <summary>The grid's rows: ranges of days since the last order.</summary>
     public static Bands Recencies { get; } = new(0, 30, 60, 90, 180, 365);
 
-    /// <summary>Orders of each column of the grid.</summary>
+    /// <summary>The grid's columns: ranges of the number of orders.</summary>
     public static Bands Frequencies { get; } = new(1, 2, 3, 5, 10);
 
-    /// <summary>Customers by the period of their first order, with what they did in each period after it.</summary>
+    /// <summary>
+    /// Returns customers by the period of their first order, with their activity in each later period.
+    /// </summary>
     /// <param name="period"><c>month</c> or <c>week</c>.</param>
-    /// <param name="periods">Latest cohorts, each followed for as many periods.</param>
-    /// <param name="cancellation">Stops the query.</param>
+    /// <param name="periods">
+    /// The number of latest cohorts, which is also the number of periods reported for each.
+    /// </param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<CohortPeriod>> ReadCohortsAsync(
         string period, int periods, CancellationToken cancellation)
     {
-        // Months are of different length, weeks are not.
+        // Months vary in length, but weeks do not.
         var after = period == "month"
             ? "(extract(year from age(period, cohort)) * 12 + extract(month from age(period, cohort)))::int"
             : "extract(day from period - cohort)::int / 7";
@@ -55,7 +59,7 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
         return await ReadAsync<CohortPeriod>(sql, new { periods, zone = Zone, now = clock.GetUtcNow() }, cancellation);
     }
 
-    /// <summary>How recently and how often customers ordered, and what they spent.</summary>
+    /// <summary>Returns customer counts and spend by recency and frequency.</summary>
     public Task<IReadOnlyList<GridCell>> ReadGridAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -87,7 +91,7 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
             cancellation);
     }
 
-    /// <summary>What each segment is worth; customers without a segment stand under null.</summary>
+    /// <summary>Returns the value of each segment. Customers without a segment are listed under null.</summary>
     public Task<IReadOnlyList<SegmentValue>> ReadSegmentsAsync(CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -116,12 +120,13 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
     }
 
     /// <summary>
-    /// Products of first orders, with how many of their buyers ordered again in time; only of those who had the time.
+    /// Returns the products of first orders with the number of buyers who ordered again in time. Only first orders that
+    /// are old enough are counted.
     /// </summary>
-    /// <param name="days">Time for a second order.</param>
-    /// <param name="fewest">Buyers that a product needs to be listed.</param>
-    /// <param name="cancellation">Stops the query.</param>
-    /// <returns>All first orders first, under no product.</returns>
+    /// <param name="days">The number of days allowed for a second order.</param>
+    /// <param name="fewest">The minimum number of buyers for a product to be listed.</param>
+    /// <param name="cancellation">Cancels the query.</param>
+    /// <returns>The totals for all first orders, with a null product id, followed by the products.</returns>
     public Task<IReadOnlyList<FirstProduct>> ReadSecondOrdersAsync(
         int days, int fewest, CancellationToken cancellation)
     {
@@ -163,32 +168,32 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
     }
 }
 
-/// <summary>What customers of one first period did in a later one.</summary>
-/// <param name="Cohort">First day of the period of their first order.</param>
-/// <param name="After">Periods since then; 0 is the first one.</param>
-/// <param name="Customers">Those who ordered in it.</param>
-/// <param name="Orders">Their orders in it.</param>
-/// <param name="Spent">What they paid for these and did not get back, minor units of the base currency.</param>
+/// <summary>The activity of one cohort in one period.</summary>
+/// <param name="Cohort">The first day of the period in which the cohort's customers first ordered.</param>
+/// <param name="After">The number of periods since then. The first period is 0.</param>
+/// <param name="Customers">The number of customers who ordered in the period.</param>
+/// <param name="Orders">The number of their orders in the period.</param>
+/// <param name="Spent">The total of these orders after refunds, in minor units of the base currency.</param>
 internal sealed record CohortPeriod(DateOnly Cohort, int After, int Customers, int Orders, long Spent);
 
-/// <summary>Customers of one recency and frequency.</summary>
-/// <param name="Recency">Row, from 0: the latest.</param>
-/// <param name="Frequency">Column, from 0: a single order.</param>
-/// <param name="Customers">How many they are.</param>
-/// <param name="Spent">What they spent and did not send back, minor units of the base currency.</param>
+/// <summary>The customers in one recency and frequency range.</summary>
+/// <param name="Recency">The row index. Row 0 has the most recent customers.</param>
+/// <param name="Frequency">The column index. Column 0 has the customers with a single order.</param>
+/// <param name="Customers">The number of customers.</param>
+/// <param name="Spent">The total spend after refunds, in minor units of the base currency.</param>
 internal sealed record GridCell(int Recency, int Frequency, int Customers, long Spent);
 
-/// <summary>What a segment is worth. Money is in minor units of the base currency.</summary>
-/// <param name="Segment">Its name; null for customers without one.</param>
-/// <param name="Customers">Those who ordered.</param>
-/// <param name="Orders">All their orders.</param>
-/// <param name="Spent">What they spent and did not send back.</param>
-/// <param name="Spent90Days">The same of their orders of the last 90 days.</param>
+/// <summary>The value of a segment. Amounts are in minor units of the base currency.</summary>
+/// <param name="Segment">The segment name, or null for customers without a segment.</param>
+/// <param name="Customers">The number of customers who ordered.</param>
+/// <param name="Orders">The number of orders.</param>
+/// <param name="Spent">The total spend after refunds, in minor units.</param>
+/// <param name="Spent90Days">The spend on orders of the last 90 days after refunds, in minor units.</param>
 internal sealed record SegmentValue(string? Segment, int Customers, int Orders, long Spent, long Spent90Days);
 
-/// <summary>First orders with a product.</summary>
-/// <param name="ProductId">The product; null for all first orders.</param>
-/// <param name="Name">Its name; null if unknown.</param>
-/// <param name="Buyers">Customers whose first order had it.</param>
-/// <param name="Again">Those of them who ordered again in time.</param>
+/// <summary>The counts for first orders that contain a product.</summary>
+/// <param name="ProductId">The product id, or null for the totals of all first orders.</param>
+/// <param name="Name">The product name, or null if it is unknown.</param>
+/// <param name="Buyers">The number of customers whose first order contained the product.</param>
+/// <param name="Again">The number of those customers who ordered again in time.</param>
 internal sealed record FirstProduct(string? ProductId, string? Name, int Buyers, int Again);

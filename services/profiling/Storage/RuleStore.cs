@@ -5,13 +5,13 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// Baskets, the runs that mine them, and the rules found: <c>rule_runs</c>, <c>rules</c>, <c>products</c>.
+/// Reads baskets and products, and stores mining runs and their rules in <c>rule_runs</c> and <c>rules</c>.
 /// </summary>
 internal sealed class RuleStore(NpgsqlDataSource database)
 {
     /// <summary>
-    /// Orders of the days before the newest one, with the segments of their customers. Cancelled ones are left out, and
-    /// those of customers who withdrew "profiling".
+    /// Returns the orders of the given number of days up to the newest order, with their customers' segments. Cancelled
+    /// orders and customers who withdrew "profiling" consent are excluded.
     /// </summary>
     public async Task<IReadOnlyList<PlacedOrder>> ReadOrdersAsync(int days, CancellationToken cancellation)
     {
@@ -42,11 +42,11 @@ internal sealed class RuleStore(NpgsqlDataSource database)
         return await database.QueryAsync<PlacedOrder>(Sql, new { days }, cancellation);
     }
 
-    /// <summary>Whether the shop has sent any product.</summary>
+    /// <summary>Returns whether the shop has sent any products.</summary>
     public Task<bool> HasCatalogueAsync(CancellationToken cancellation) =>
         database.ExecuteScalarAsync<bool>("select exists (select from products)", null, cancellation);
 
-    /// <summary>What is known of products, by id.</summary>
+    /// <summary>Returns product details by id.</summary>
     public async Task<IReadOnlyDictionary<string, RuleProduct>> ReadProductsAsync(
         IEnumerable<string> ids, CancellationToken cancellation)
     {
@@ -59,7 +59,7 @@ internal sealed class RuleStore(NpgsqlDataSource database)
         return rows.ToDictionary(product => product.ProductId);
     }
 
-    /// <summary>Asks for a run; one that waits already is that run.</summary>
+    /// <summary>Queues a run, or returns the one that is already queued.</summary>
     public async Task<RuleRun> RequestRunAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -70,14 +70,16 @@ internal sealed class RuleStore(NpgsqlDataSource database)
         return await database.QuerySingleAsync<RuleRun>(Sql, null, cancellation);
     }
 
-    /// <summary>The newest runs, newest first.</summary>
+    /// <summary>Returns the latest runs, newest first.</summary>
     public async Task<IReadOnlyList<RuleRun>> ReadRunsAsync(int count, CancellationToken cancellation)
     {
         return await database.QueryAsync<RuleRun>(
             "select * from rule_runs order by run_id desc limit @count", new { count }, cancellation);
     }
 
-    /// <summary>Saves a run's rules and ends it; the rules of runs before the last two are deleted.</summary>
+    /// <summary>
+    /// Saves a run's rules and marks it as succeeded. Only the rules of the last two runs are retained.
+    /// </summary>
     public async Task FinishAsync(RuleRun run, IReadOnlyList<MinedRule> rules, CancellationToken cancellation)
     {
         const string Finish = """
@@ -124,8 +126,8 @@ internal sealed class RuleStore(NpgsqlDataSource database)
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>The newest finished run, all its rules best first, and the products in them.</summary>
-    /// <returns>Null before a first run.</returns>
+    /// <summary>Returns the latest finished run with its rules, best first, and their products.</summary>
+    /// <returns>Null if there is no finished run newer than the known one.</returns>
     public async Task<(long RunId, IReadOnlyList<MinedRule> Rules, IReadOnlyDictionary<string, RuleProduct> Products)?>
         ReadNewestAsync(long knownRunId, CancellationToken cancellation)
     {
@@ -150,7 +152,7 @@ internal sealed class RuleStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>An order as mining sees it.</summary>
+/// <summary>The parts of an order that rule mining needs.</summary>
 internal sealed record PlacedOrder
 {
     /// <summary>Null for a guest.</summary>
@@ -160,11 +162,13 @@ internal sealed record PlacedOrder
 
     public required string[] Products { get; init; }
 
-    /// <summary>Of the customer, or of those who signed in where a guest ordered.</summary>
+    /// <summary>
+    /// The customer's segment or, for a guest order, the segments of the customers who signed in on that browser.
+    /// </summary>
     public string[] Segments { get; init; } = [];
 }
 
-/// <summary>One pass of mining.</summary>
+/// <summary>One run of association rule mining.</summary>
 internal sealed record RuleRun
 {
     /// <summary>The sequence number of the run.</summary>
@@ -179,10 +183,10 @@ internal sealed record RuleRun
     /// <summary>The number of rules found.</summary>
     public required int Rules { get; init; }
 
-    /// <summary>True when the support that was set gave too many rules, and a greater one was taken.</summary>
+    /// <summary>True if the configured support gave too many rules, so that a higher one was used.</summary>
     public required bool LimitReached { get; init; }
 
-    /// <summary>Baskets that products had to be in together for an exact rule; 0 in runs of older versions.</summary>
+    /// <summary>The minimum number of baskets required for an exact rule. It is 0 in runs of older versions.</summary>
     public int MinimumBaskets { get; init; }
 
     public required DateTimeOffset RequestedAt { get; init; }

@@ -6,7 +6,8 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// What all customers will do, to be sorted by: tables <c>predictions</c> and <c>scorings</c>.
+/// Stores the predictions for all customers, so that they can be sorted, in the <c>predictions</c> and <c>scorings</c>
+/// tables.
 /// </summary>
 internal sealed class ScoredCustomers(NpgsqlDataSource database)
 {
@@ -18,17 +19,17 @@ internal sealed class ScoredCustomers(NpgsqlDataSource database)
         from predictions
         """;
 
-    /// <summary>What they can be sorted by, the greatest first.</summary>
+    /// <summary>The available sort orders, which are all descending.</summary>
     public static IReadOnlyList<string> Orders { get; } = ["atRisk", "buysWithin30Days", "expectedSpend"];
 
-    /// <summary>The last time that all were predicted; null before the first.</summary>
+    /// <summary>Returns the latest scoring run over all customers, or null before the first.</summary>
     public async Task<Scoring?> ReadLastAsync(CancellationToken cancellation)
     {
         return await database.QuerySingleOrDefaultAsync<Scoring>(
             "select model_version, scored_at, lifetime, lifetime_fault from scorings", null, cancellation);
     }
 
-    /// <summary>Says that all are predicted.</summary>
+    /// <summary>Saves the state of the latest scoring run.</summary>
     public async Task SaveLastAsync(Scoring scoring, CancellationToken cancellation)
     {
         const string Sql = """
@@ -51,7 +52,7 @@ internal sealed class ScoredCustomers(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <summary>Keeps predictions in the connection's transaction.</summary>
+    /// <summary>Stores predictions in the connection's transaction.</summary>
     public static async Task SaveAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ScoredCustomer> scored, CancellationToken cancellation)
     {
@@ -92,11 +93,11 @@ internal sealed class ScoredCustomers(NpgsqlDataSource database)
     }
 
     /// <summary>Deletes predictions in the connection's transaction.</summary>
-    /// <returns>The customers who had one.</returns>
+    /// <returns>The ids of the customers who had a prediction.</returns>
     public static Task<List<string>> DeleteAsync(
         NpgsqlConnection connection, string[] customerIds, CancellationToken cancellation)
     {
-        // The profile's position lets a repair find the customer, should Redis lose the deletion.
+        // Updating the profile's position lets a repair find the customer if Redis loses the deletion.
         const string Sql = """
             with gone as (delete from predictions where customer_id = any(@customerIds) returning customer_id),
             noted as (
@@ -108,13 +109,13 @@ internal sealed class ScoredCustomers(NpgsqlDataSource database)
         return connection.QueryAsync<string>(Sql, new { customerIds }, cancellation);
     }
 
-    /// <summary>The last predictions of those customers who have one.</summary>
+    /// <summary>Returns the stored predictions of the given customers.</summary>
     public static Task<List<ScoredCustomer>> FindAsync(
         NpgsqlConnection connection, IReadOnlyCollection<string> customerIds, CancellationToken cancellation) =>
         connection.QueryAsync<ScoredCustomer>(
             $"{Select} where customer_id = any(@ids)", new { ids = customerIds.ToArray() }, cancellation);
 
-    /// <summary>Customers, the greatest first; those of a segment, or all.</summary>
+    /// <summary>Returns a page of predictions in descending order, optionally for one segment.</summary>
     public async Task<IReadOnlyList<ScoredCustomer>> ReadAsync(
         string sort, string? segment, int skip, int count, CancellationToken cancellation)
     {
@@ -125,7 +126,7 @@ internal sealed class ScoredCustomers(NpgsqlDataSource database)
             _ => "at_risk",
         };
 
-        // Behind an "or", a small segment would be looked for among all predictions.
+        // With an "or" condition, PostgreSQL would scan all predictions to find a small segment.
         var inSegment = segment is null
             ? ""
             : "and customer_id in (select customer_id from customer_segments where segment = @segment)";
@@ -140,20 +141,20 @@ internal sealed class ScoredCustomers(NpgsqlDataSource database)
     }
 }
 
-/// <summary>A time at which all customers were predicted.</summary>
+/// <summary>A scoring run over all customers.</summary>
 internal sealed record Scoring
 {
-    /// <summary>Of the purchase models; null if there were none.</summary>
+    /// <summary>The version of the purchase models, or null if there were none.</summary>
     public int? ModelVersion { get; init; }
 
     public DateTimeOffset ScoredAt { get; init; }
 
-    /// <summary>Parameters of the lifetime models; null if there are none.</summary>
+    /// <summary>The parameters of the lifetime models, or null if there are none.</summary>
     public IReadOnlyDictionary<string, double>? Lifetime { get; init; }
 
-    /// <summary>Why there are no lifetime models.</summary>
+    /// <summary>The reason why there are no lifetime models.</summary>
     public string? LifetimeFault { get; init; }
 
-    /// <summary>Whether more customers would help.</summary>
+    /// <summary>Whether the lifetime models failed only because there are too few customers.</summary>
     public bool IsTooFew => LifetimeFault?.StartsWith("Too few", StringComparison.Ordinal) == true;
 }

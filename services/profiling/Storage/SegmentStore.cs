@@ -4,10 +4,11 @@ using Npgsql;
 
 namespace Ecom.Profiling.Storage;
 
-/// <summary>The segmentation that serves and the sizes of its segments.</summary>
+/// <summary>Stores the current segmentation and reads the sizes of its segments.</summary>
 internal sealed class SegmentStore(NpgsqlDataSource database)
 {
-    // Customers who ordered and whose segment is of another version; whoever objects to profiling has none.
+    // Customers with orders who have no segment from this version. Those who object to profiling never have one and are
+    // excluded.
     private const string OfOthers = """
         select customer_id from profiles
         where orders > 0 and not exists (
@@ -19,7 +20,7 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
         """;
 
     /// <summary>
-    /// Makes a promoted segmentation the one that serves and marks every customer; an older promotion loses.
+    /// Makes a promoted segmentation the current one and marks every customer. An older promotion is ignored.
     /// </summary>
     public async Task PromoteAsync(ModelPromoted promoted, CancellationToken cancellation)
     {
@@ -43,14 +44,14 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <returns>Null before a first promotion.</returns>
+    /// <returns>Null before the first promotion.</returns>
     public async Task<PromotedSegmentation?> ReadCurrentAsync(CancellationToken cancellation)
     {
         return await database.QuerySingleOrDefaultAsync<PromotedSegmentation>(
             "select model_version, artefact_path, artefact_sha256 from segment_models", null, cancellation);
     }
 
-    /// <summary>How many customers each segment has.</summary>
+    /// <summary>Returns the number of customers in each segment.</summary>
     public async Task<IReadOnlyDictionary<string, long>> CountAsync(CancellationToken cancellation)
     {
         var rows = await database.QueryAsync<(string Segment, long Customers)>(
@@ -58,7 +59,7 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
         return rows.ToDictionary(row => row.Segment, row => row.Customers);
     }
 
-    /// <summary>Marks those who ordered and whose segment is of another version than the one that serves.</summary>
+    /// <summary>Marks the customers with orders whose segment is not from the given version.</summary>
     public async Task MarkOthersAsync(int version, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -69,7 +70,9 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
         await database.ExecuteAsync(Sql, new { version }, cancellation);
     }
 
-    /// <summary>Customers whose profile waits for an update, or whose segment is of another version.</summary>
+    /// <summary>
+    /// Counts the customers whose profile is waiting for an update or whose segment is from another version.
+    /// </summary>
     public async Task<long> CountWaitingAsync(int version, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -80,14 +83,14 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
         return await database.ExecuteScalarAsync<long>(Sql, new { version }, cancellation);
     }
 
-    /// <summary>Whether anybody is in a segment.</summary>
+    /// <summary>Returns whether a segment has any customers.</summary>
     public async Task<bool> HasCustomersAsync(string segment, CancellationToken cancellation)
     {
         return await database.ExecuteScalarAsync<bool>(
             "select exists (select from customer_segments where segment = @segment)", new { segment }, cancellation);
     }
 
-    /// <summary>Customers of a segment after a cursor, by id.</summary>
+    /// <summary>Returns a segment's customer ids after a cursor, in order.</summary>
     public async Task<IReadOnlyList<string>> ReadCustomersAsync(
         string segment, string after, int count, CancellationToken cancellation)
     {
@@ -102,7 +105,7 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>Where the current segmentation comes from.</summary>
+/// <summary>The version and artefact location of a promoted model.</summary>
 internal sealed record PromotedSegmentation
 {
     public required int ModelVersion { get; init; }

@@ -6,12 +6,12 @@ using Npgsql;
 namespace Ecom.Profiling.Storage;
 
 /// <summary>
-/// What identifications say of a person: columns of <c>customers</c>, and tables <c>consents</c> and
-/// <c>trait_names</c>.
+/// Stores the traits and consents from identify events in the <c>customers</c>, <c>consents</c> and <c>trait_names</c>
+/// tables.
 /// </summary>
 internal static class StatedTraits
 {
-    /// <summary>Adds to a batch, behind the rows of the customers themselves.</summary>
+    /// <summary>Adds the updates to a batch. They must follow the commands that insert the customers' rows.</summary>
     public static void Add(NpgsqlBatch batch, IEnumerable<CustomerIdentified> identified)
     {
         var said = identified.ToArray();
@@ -32,7 +32,7 @@ internal static class StatedTraits
         .Where(trait => trait.Value is not null)
         .Concat(one.Traits.Select(trait => ("trait_" + trait.Key, (object?)trait.Value)));
 
-    // What was said last counts, not what arrived last.
+    // The latest value by event time wins, not the last to arrive.
     private static void AddTraits(NpgsqlBatch batch, (CustomerIdentified By, string Name, object? Value)[] said)
     {
         const string Sql = """
@@ -85,7 +85,7 @@ internal static class StatedTraits
         }
     }
 
-    // Whoever consents again is marked, so that audiences can tell why somebody came in.
+    // A customer who grants consent is marked, so that audiences can report it as the cause of entry.
     private static void AddConsents(NpgsqlBatch batch, (CustomerIdentified By, Consent Consent)[] said)
     {
         const string Sql = """

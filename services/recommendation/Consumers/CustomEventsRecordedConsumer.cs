@@ -7,7 +7,7 @@ using MassTransit;
 
 namespace Ecom.Recommendation.Consumers;
 
-/// <summary>Forgets wishes that were undone; nothing else of the shop's own events says what somebody likes.</summary>
+/// <summary>Removes wishlist entries that were undone. Other custom events do not indicate a preference.</summary>
 [Gathered]
 internal sealed class CustomEventsRecordedConsumer(VisitorStore visitors, Reactions reactions)
     : IConsumer<CustomEventsRecorded>

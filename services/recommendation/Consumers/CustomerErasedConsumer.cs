@@ -6,9 +6,7 @@ using MassTransit;
 
 namespace Ecom.Recommendation.Consumers;
 
-/// <summary>
-/// Forgets a customer: history, purchases, lists. Idempotent: deleting again deletes nothing.
-/// </summary>
+/// <summary>Erases a customer's history, purchases and lists. The operation is idempotent.</summary>
 internal sealed class CustomerErasedConsumer(
     VisitorStore visitors,
     OutcomeStore outcomes,

@@ -8,7 +8,7 @@ using MassTransit;
 namespace Ecom.Recommendation.Consumers;
 
 /// <summary>
-/// Records objections to profiling, and hands a browser's history, cart and hidden products over to its customer.
+/// Records objections to profiling and merges a browser's history, cart and hidden products into its customer.
 /// </summary>
 [Gathered(InBundles = true)]
 internal sealed class CustomerIdentifiedConsumer(
@@ -32,7 +32,7 @@ internal sealed class CustomerIdentifiedConsumer(
             return;
         }
 
-        // Of a redelivered message too: it may have been interrupted here.
+        // Also runs for a redelivered message, because the first attempt may have been interrupted here.
         await (identified.Backfill
             ? imported.AddAsync(changed, context.CancellationToken)
             : reactions.ApplyAsync(changed, context.CancellationToken));

@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Recommendation.Consumers;
 
-/// <summary>Remembers the segment of a customer who did something.</summary>
+/// <summary>Stores the segment of a customer whose profile changed.</summary>
 internal sealed class CustomerProfileChangedConsumer(SegmentStore segments, Reactions reactions)
     : IConsumer<CustomerProfileChanged>
 {

@@ -9,13 +9,13 @@ using MassTransit;
 
 namespace Ecom.Recommendation.Consumers;
 
-/// <summary>Remembers what visitors looked at and carry, and the products' popularity.</summary>
+/// <summary>Records visitors' views and carts, and the popularity of products.</summary>
 [Gathered]
 internal sealed class InteractionsRecordedConsumer(
     VisitorStore visitors, BrowserLinks links, OutcomeStore outcomes, Reactions reactions, ImportedVisitors imported)
     : IConsumer<InteractionsRecorded>
 {
-    // Of a longer cart the rest is not known.
+    // An event lists at most this many products, so a longer cart is incomplete.
     private const int MostNamed = 100;
 
     public async Task Consume(ConsumeContext<InteractionsRecorded> context)
@@ -33,7 +33,7 @@ internal sealed class InteractionsRecordedConsumer(
             new VisitorNews(InboxEntry.Of(context)) { Touches = touches, Days = days, Carts = carts },
             context.CancellationToken);
 
-        // Carts before the message is acknowledged; lists may follow a little later.
+        // Carts are written before the message is acknowledged. Lists may be updated slightly later.
         await imported.AddAsync(
             [.. interactions.Where(item => item.Backfill).Select(VisitorOf).Distinct()], context.CancellationToken);
         var live = interactions.Where(item => !item.Backfill).SelectMany(ToTouches).ToArray();
@@ -68,13 +68,13 @@ internal sealed class InteractionsRecordedConsumer(
     private static bool ShowsCart(Interaction item) =>
         item is { Kind: InteractionKind.CartViewed or InteractionKind.CheckoutStarted, ProductIds: not null };
 
-    // A checkout may be of one product, bought past the cart.
+    // A checkout can be for a single product that bypassed the cart.
     private static bool ShowsWholeCart(Interaction item) =>
         item.Kind == InteractionKind.CartViewed && item.ProductIds?.Count < MostNamed;
 
     private static string VisitorOf(Interaction item) => Visitor.Of(item.CustomerId, item.AnonymousId)!;
 
-    // Whoever looks at a cart has what is in it, even if no event said how it got there.
+    // A cart view implies that its products are in the cart, even if no add event was received.
     private static IEnumerable<ProductTouch> ToTouches(Interaction item) => ShowsCart(item)
         ? item.ProductIds!.Select(
             product => new ProductTouch(VisitorOf(item), product, TouchKind.Added, item.OccurredAt))

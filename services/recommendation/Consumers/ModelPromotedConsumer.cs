@@ -6,7 +6,7 @@ using MassTransit;
 namespace Ecom.Recommendation.Consumers;
 
 /// <summary>
-/// Asks for lists of the promoted model, which the refresh job makes; takes over a model of ratings.
+/// Requests a new generation for a promoted model, which the refresh job builds, or stores a promoted rating model.
 /// </summary>
 internal sealed class ModelPromotedConsumer(GenerationStore generations, RatingStore ratings) : IConsumer<ModelPromoted>
 {

@@ -7,7 +7,8 @@ using MassTransit;
 namespace Ecom.Recommendation.Consumers;
 
 /// <summary>
-/// Forgets what was bought with a cancelled order: it may be shown again, and is neither a reason nor an outcome.
+/// Removes the purchases of a cancelled order. Its products can be shown again and no longer count as a reason or an
+/// outcome.
 /// </summary>
 internal sealed class OrderCancelledConsumer(OrderStore orders, OutcomeStore outcomes, Reactions reactions)
     : IConsumer<OrderCancelled>
@@ -18,7 +19,7 @@ internal sealed class OrderCancelledConsumer(OrderStore orders, OutcomeStore out
             InboxEntry.Of(context), context.Message.OrderId, context.CancellationToken);
         await outcomes.CancelAsync(context.Message.EventId, context.Message.OrderId, context.CancellationToken);
 
-        // Of a redelivered message too: it may have been interrupted here.
+        // Also runs for a redelivered message, because the first attempt may have been interrupted here.
         await reactions.ApplyAsync(visitor is null ? [] : [visitor], context.CancellationToken);
     }
 }

@@ -8,7 +8,9 @@ using MassTransit;
 
 namespace Ecom.Recommendation.Consumers;
 
-/// <summary>Remembers what was bought, so that it is not recommended again and tells what goes together.</summary>
+/// <summary>
+/// Records purchases, to exclude them from recommendations and to count which products are bought together.
+/// </summary>
 [Gathered(InBundles = true)]
 internal sealed class OrderPlacedConsumer(
     VisitorStore visitors, BrowserLinks links, OutcomeStore outcomes, Reactions reactions, ImportedVisitors imported)
@@ -47,7 +49,7 @@ internal sealed class OrderPlacedConsumer(
             },
             context.CancellationToken);
 
-        // Before the message is acknowledged, and of a redelivered one too: what is bought is gone from every answer.
+        // Runs before the acknowledgement, also on redelivery, so that no response contains the purchased products.
         if (visitor is not null)
         {
             await (order.Backfill

@@ -4,7 +4,9 @@ using MassTransit;
 
 namespace Ecom.Recommendation.Consumers;
 
-/// <summary>Keeps name, category, stock and whether a product is sold. Idempotent: the highest version wins.</summary>
+/// <summary>
+/// Stores a product's name, category, stock and availability. The highest version wins, so it is idempotent.
+/// </summary>
 internal sealed class ProductChangedConsumer(CatalogueStore catalogue) : IConsumer<ProductChanged>
 {
     public Task Consume(ConsumeContext<ProductChanged> context) =>

@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Recommendation.Consumers;
 
-/// <summary>Remembers the segments of customers that a segmentation, an import or time put into them.</summary>
+/// <summary>Stores the segments assigned to customers by a segmentation, an import or the passage of time.</summary>
 internal sealed class SegmentsAssignedConsumer(SegmentStore segments, Reactions reactions)
     : IConsumer<SegmentsAssigned>
 {

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>Judges settings and rules on logged answers, before they go live.</summary>
+/// <summary>Evaluates settings and rules on logged responses before they go live.</summary>
 internal static class EstimateEndpoints
 {
     private const int MostSamples = 20_000;
@@ -65,7 +65,7 @@ internal static class EstimateEndpoints
         return found.Refusal is null ? TypedResults.Ok(found) : TooLittle(found);
     }
 
-    // The rules that hold now and those that the question adds; one that does not exist is an error.
+    // Returns the rules in effect plus those that the request adds. An unknown rule is an error.
     private static async Task<List<Rule>> ReadJudgedAsync(
         RuleStore rules,
         EstimateQuestion question,
@@ -90,20 +90,20 @@ internal static class EstimateEndpoints
     }
 
     private static ProblemHttpResult TooLittle(OffPolicyEstimation found) => TypedResults.Problem(
-        title: "The log says too little",
+        title: "Not enough logged data",
         detail: found.Refusal,
         statusCode: StatusCodes.Status422UnprocessableEntity,
         extensions: new Dictionary<string, object?> { ["estimate"] = found });
 }
 
-/// <summary>What is to be judged.</summary>
+/// <summary>The settings and rules to evaluate.</summary>
 /// <example>{"settings": {"sources": ["personal", "popular"], "diversity": 0.5}}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record EstimateQuestion
 {
-    /// <summary>Settings of the placement; null: as they are.</summary>
+    /// <summary>The placement settings to evaluate, or null for the current ones.</summary>
     public PlacementSettings? Settings { get; init; }
 
-    /// <summary>Numbers of rules to add to the active ones, drafts too.</summary>
+    /// <summary>The numbers of the rules to apply in addition to the active ones. Drafts are allowed.</summary>
     public IReadOnlyList<long> Rules { get; init => field = value ?? []; } = [];
 }

@@ -12,7 +12,7 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>Experiments: draft, start, look, stop.</summary>
+/// <summary>Endpoints to draft, start, analyse and stop experiments.</summary>
 internal static partial class ExperimentEndpoints
 {
     private const int MostVersions = 100;
@@ -39,7 +39,7 @@ internal static partial class ExperimentEndpoints
         group.MapGet("/{name}/results", GetResults)
             .WithName("GetExperimentResults")
             .ProducesErrors(404)
-            .WithSummary("Conversion of each arm, differences with intervals that hold at every look, checks.");
+            .WithSummary("Conversion of each arm, differences with always-valid intervals, and checks.");
         group.MapGet("/{name}/versions", (ChangeStore changes, string name, CancellationToken cancellation) =>
             changes.ListAsync("experiment", name, MostVersions, cancellation))
             .WithName("GetExperimentVersions")
@@ -112,11 +112,11 @@ internal static partial class ExperimentEndpoints
         }
     }
 
-    /// <param name="store">Where experiments are.</param>
-    /// <param name="user">Who asks.</param>
-    /// <param name="name">The experiment.</param>
-    /// <param name="winner">Arm that won; none: undecided.</param>
-    /// <param name="cancellation">The request.</param>
+    /// <param name="store">The experiment store.</param>
+    /// <param name="user">The caller.</param>
+    /// <param name="name">The name of the experiment.</param>
+    /// <param name="winner">The name of the winning arm. Omit it if there is no winner.</param>
+    /// <param name="cancellation">Cancels the request.</param>
     private static async Task<Results<Ok<Experiment>, ValidationProblem, ProblemHttpResult>> StopExperiment(
         ExperimentStore store, ClaimsPrincipal user, string name, string? winner, CancellationToken cancellation)
     {

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>What visitors say of recommendations themselves.</summary>
+/// <summary>Endpoints for visitors' explicit feedback on recommendations.</summary>
 internal static class FeedbackEndpoints
 {
     private const int LongestId = 100;
@@ -19,7 +19,7 @@ internal static class FeedbackEndpoints
             .WithSummary("Hides a product from a visitor, or shows it again.")
             .RequireScope(Scopes.Ingest);
 
-    // Answered when every placement follows it; repeating it changes nothing.
+    // Responds once the feedback applies to every placement. The request is idempotent.
     private static async Task<Results<NoContent, ValidationProblem>> PostFeedback(
         Feedback feedback,
         VisitorStore visitors,
@@ -56,11 +56,11 @@ internal static class FeedbackEndpoints
     }
 }
 
-/// <summary>A visitor is not interested in a product.</summary>
+/// <summary>Reports that a visitor is not interested in a product.</summary>
 /// <example>{"customerId": "ann", "productId": "mug"}</example>
 internal sealed record Feedback
 {
-    /// <summary>Known customer; else the browser must be named.</summary>
+    /// <summary>The customer ID. Either this or <c>anonymousId</c> is required.</summary>
     public string? CustomerId { get; init => field = CleanText.ForLookup(value); }
 
     /// <summary>The browser's id, for a visitor who is not signed in.</summary>
@@ -69,6 +69,6 @@ internal sealed record Feedback
     [Required]
     public required string ProductId { get; init => field = CleanText.Clean(value) ?? ""; }
 
-    /// <summary>True takes it back. Default false.</summary>
+    /// <summary>Set to true to show the product again. The default is false.</summary>
     public bool Undo { get; init; }
 }

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>What operations watch: the sets of lists, the one that serves, progress of the one being made.</summary>
+/// <summary>Endpoints to monitor list generations, including the served one and the progress of a build.</summary>
 internal static class GenerationEndpoints
 {
     private const int Most = 100;
@@ -19,7 +19,7 @@ internal static class GenerationEndpoints
         app.MapPost("/v1/generations", PostGeneration)
             .WithName(nameof(PostGeneration))
             .ProducesErrors(409)
-            .WithSummary("Makes the current model's lists again.")
+            .WithSummary("Rebuilds the current model's lists.")
             .RequireScope(Scopes.Ops);
     }
 
@@ -41,6 +41,6 @@ internal static class GenerationEndpoints
             ? TypedResults.Accepted("/v1/generations", await generations.ReadAllAsync(20, cancellation))
             : TypedResults.Problem(
                 title: "Nothing to refresh",
-                detail: "There is no model yet, or lists are already being made. See GET /v1/generations.",
+                detail: "There is no model yet, or lists are already being built. See GET /v1/generations.",
                 statusCode: StatusCodes.Status409Conflict);
 }

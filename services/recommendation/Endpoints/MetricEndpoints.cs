@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>Outcomes of answers.</summary>
+/// <summary>Endpoints for the outcomes of recommendations.</summary>
 internal static class MetricEndpoints
 {
     private const int MostDays = 92;
@@ -20,12 +20,14 @@ internal static class MetricEndpoints
             .WithSummary("Clicks, carts, orders, revenue and coverage by day, placement, model version and arm.")
             .RequireScope(Scopes.Read, Scopes.Ops);
 
-    /// <param name="metrics">Where the numbers are.</param>
-    /// <param name="clock">What day it is.</param>
-    /// <param name="from">First day, YYYY-MM-DD, UTC. Default a week before the last.</param>
-    /// <param name="to">Last day. Default today.</param>
-    /// <param name="placement">One placement. Default all.</param>
-    /// <param name="cancellation">The request.</param>
+    /// <param name="metrics">The metric store.</param>
+    /// <param name="clock">The clock.</param>
+    /// <param name="from">
+    /// The first day (YYYY-MM-DD, UTC). The default gives seven days, including the last day.
+    /// </param>
+    /// <param name="to">The last day. The default is today.</param>
+    /// <param name="placement">The placement to report on. The default is all placements.</param>
+    /// <param name="cancellation">Cancels the request.</param>
     private static async Task<Results<Ok<IReadOnlyList<PlacementDay>>, ValidationProblem>> GetPlacementMetrics(
         MetricStore metrics,
         TimeProvider clock,

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>What merchandisers set of placements; a change holds on every replica within two seconds.</summary>
+/// <summary>Endpoints to manage placements. A change reaches every replica within two seconds.</summary>
 internal static partial class PlacementEndpoints
 {
     private const int MostVersions = 100;
@@ -45,14 +45,16 @@ internal static partial class PlacementEndpoints
         ChangeStore changes, string name, CancellationToken cancellation) =>
         TypedResults.Ok(await changes.ListAsync("placement", name, MostVersions, cancellation));
 
-    /// <param name="store">Where placements are.</param>
-    /// <param name="current">How many there are.</param>
-    /// <param name="options">Limits.</param>
-    /// <param name="user">Who asks.</param>
+    /// <param name="store">The placement store.</param>
+    /// <param name="current">The current placements.</param>
+    /// <param name="options">The configured limits.</param>
+    /// <param name="user">The caller.</param>
     /// <param name="name">1 to 24 lower-case letters, digits and hyphens.</param>
-    /// <param name="settings">The whole placement; what is left out takes its default.</param>
-    /// <param name="expectedVersion">Version that the change was made from: another one by now is a 409.</param>
-    /// <param name="cancellation">The request.</param>
+    /// <param name="settings">The complete settings. Omitted fields are reset to their defaults.</param>
+    /// <param name="expectedVersion">
+    /// The version that the change is based on. If the current version differs, the response is 409.
+    /// </param>
+    /// <param name="cancellation">Cancels the request.</param>
     private static async Task<Results<Ok<PlacementVersion>, ValidationProblem, ProblemHttpResult>> PutPlacement(
         PlacementStore store,
         CurrentSettings current,
@@ -83,7 +85,7 @@ internal static partial class PlacementEndpoints
         return version is { } made
             ? TypedResults.Ok(new PlacementVersion { Name = name, Version = made })
             : TypedResults.Problem(
-                title: "Another version by now",
+                title: "Version conflict",
                 detail: "Someone else changed the placement. Read it again, then repeat your change.",
                 statusCode: StatusCodes.Status409Conflict);
     }
@@ -98,7 +100,7 @@ internal static partial class PlacementEndpoints
     private static partial Regex NameShape();
 }
 
-/// <summary>A placement as it is now.</summary>
+/// <summary>The name and current version of a placement.</summary>
 internal sealed record PlacementVersion
 {
     /// <summary>The placement's name.</summary>

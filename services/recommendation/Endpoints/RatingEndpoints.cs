@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>What somebody will think of a product.</summary>
+/// <summary>Endpoints for rating predictions.</summary>
 internal static class RatingEndpoints
 {
     private const int LongestId = 100;
@@ -39,7 +39,7 @@ internal static class RatingEndpoints
         if (current.Served is not { } served)
         {
             return TypedResults.Problem(
-                title: "No model of ratings",
+                title: "No rating model",
                 detail: "There is none yet. Train one: POST /v1/runs of training with trainer \"ratings\".",
                 statusCode: StatusCodes.Status404NotFound);
         }
@@ -58,18 +58,20 @@ internal static class RatingEndpoints
     }
 }
 
-/// <summary>An expected rating, and what it rests on.</summary>
+/// <summary>A predicted rating and the data that it is based on.</summary>
 internal sealed record PredictedRating
 {
     public required string ProductId { get; init; }
 
-    /// <summary>On the scale of the shop's ratings, 1 to 5.</summary>
+    /// <summary>The predicted rating on the shop's scale, from 1 to 5.</summary>
     public required double Rating { get; init; }
 
-    /// <summary>Products that the visitor rated; with none the answer is the same for every stranger.</summary>
+    /// <summary>
+    /// The number of products that the visitor has rated. All visitors without ratings get the same prediction.
+    /// </summary>
     public required int OwnRatings { get; init; }
 
-    /// <summary>Whether anybody had rated the product; if not, the answer rests on the visitor alone.</summary>
+    /// <summary>Whether anyone had rated the product. If not, the prediction is based only on the visitor.</summary>
     public required bool IsProductRated { get; init; }
 
     /// <summary>The version of the model.</summary>

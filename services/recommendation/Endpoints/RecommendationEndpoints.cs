@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>What storefronts ask.</summary>
+/// <summary>Endpoints that serve recommendations to storefronts.</summary>
 internal static class RecommendationEndpoints
 {
     private static readonly string[] _ofSimilar = ["count", "strict", PageAccess.KeyParameter];
@@ -23,9 +23,9 @@ internal static class RecommendationEndpoints
             .WithSummary("Products for a placement and a visitor, best first, with reasons; never empty.")
             .WithDescription(
                 "Repeat a filter for several values; attributes are name:value, prices are in minor units. In the "
-                + "answer, filtered is kept, relaxed, short or empty. Send next as cursor for a further page without "
-                + "repeats. ignored names unknown parameters and values; strict=true refuses unknown parameters. "
-                + "preview=true says that no visitor sees the answer, so no metric counts it.")
+                + "response, filtered is kept, relaxed, short or empty. Send next as cursor for a further page without "
+                + "repeats. ignored names unknown parameters and values; strict=true rejects unknown parameters. "
+                + "preview=true says that no visitor sees the response, so no metric counts it.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read, Scopes.Collect)
             .AllowPages();
@@ -52,7 +52,7 @@ internal static class RecommendationEndpoints
         HttpRequest http,
         [AsParameters] RecommendationQuery query)
     {
-        // A public key vouches for no customer: whoever guesses an id would see what its owner has looked at.
+        // A public key does not authenticate a customer. Anyone who guessed an ID would see that customer's history.
         var isProven = http.HttpContext.User.HasScope(Scopes.Read);
         return AnswerAsync(
             recommendations,
@@ -90,7 +90,7 @@ internal static class RecommendationEndpoints
             : await recommendations.AnswerAsync(request with { Ignored = ignored.All });
     }
 
-    // The product in question is not the one shown: that, and what is in the cart, the parameter cart tells.
+    // Here productId is the product to explain. The product on the page and the cart are both passed as cart.
     private static async Task<Results<Ok<Explanation>, ValidationProblem, ProblemHttpResult>> ExplainRecommendation(
         Recommendations recommendations,
         Catalogue catalogue,

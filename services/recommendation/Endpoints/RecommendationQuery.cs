@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>The parameters of a question for recommendations, as they come.</summary>
+/// <summary>The query parameters of a recommendation request, before validation.</summary>
 internal readonly struct RecommendationQuery
 {
     private const int LongestId = 100;
@@ -28,77 +28,87 @@ internal readonly struct RecommendationQuery
     {
     }
 
-    /// <summary>Name of a placement: GET /v1/placements lists them. Default home.</summary>
+    /// <summary>The placement name, as listed by GET /v1/placements. The default is home.</summary>
     [FromQuery(Name = "placement")]
     public string? Placement { get; init; }
 
-    /// <summary>Known customer.</summary>
+    /// <summary>The ID of a known customer.</summary>
     [FromQuery(Name = "customerId")]
     public string? CustomerId { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>Browser id, for visitors who are not known.</summary>
+    /// <summary>The browser ID of an anonymous visitor.</summary>
     [FromQuery(Name = "anonymousId")]
     public string? AnonymousId { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>The product that is shown, for placements "product" and "also-bought".</summary>
+    /// <summary>The product on the page, for the placements "product" and "also-bought".</summary>
     [FromQuery(Name = "productId")]
     public string? ProductId { get; init => field = CleanText.Clean(value); }
 
     /// <summary>
-    /// Products in the cart, repeated or comma separated. Default: what events tell of the visitor's cart.
+    /// The products in the cart, repeated or comma-separated. The default is the cart derived from the visitor's
+    /// events.
     /// </summary>
     [FromQuery(Name = "cart")]
     public string[]? Cart { get; init; }
 
-    /// <summary>Products wanted, 1 to the configured longest answer. Default: the placement's.</summary>
+    /// <summary>
+    /// The number of products to return, from 1 to the configured maximum. The default comes from the placement.
+    /// </summary>
     [FromQuery(Name = "count")]
     public int? Count { get; init; }
 
-    /// <summary>Only these categories, repeated; a category holds those below it.</summary>
+    /// <summary>
+    /// Limits results to these categories and their subcategories. Repeat the parameter for several values.
+    /// </summary>
     [FromQuery(Name = "category")]
     public string[]? Category { get; init; }
 
-    /// <summary>Only these brands, repeated.</summary>
+    /// <summary>Limits results to these brands. Repeat the parameter for several values.</summary>
     [FromQuery(Name = "brand")]
     public string[]? Brand { get; init; }
 
-    /// <summary>Only with these attributes, as name:value, repeated; of one name one value is enough.</summary>
+    /// <summary>
+    /// Limits results to products with these attributes, each as name:value. If a name is repeated, any of its values
+    /// matches.
+    /// </summary>
     [FromQuery(Name = "attribute")]
     public string[]? Attribute { get; init; }
 
-    /// <summary>Lowest price, in minor units of the base currency.</summary>
+    /// <summary>The minimum price, in minor units of the base currency.</summary>
     [FromQuery(Name = "priceMin")]
     public long? PriceMin { get; init; }
 
-    /// <summary>Highest price, in minor units of the base currency.</summary>
+    /// <summary>The maximum price, in minor units of the base currency.</summary>
     [FromQuery(Name = "priceMax")]
     public long? PriceMax { get; init; }
 
-    /// <summary>Products never to answer, repeated.</summary>
+    /// <summary>The products to exclude. Repeat the parameter for several values.</summary>
     [FromQuery(Name = "exclude")]
     public string[]? Exclude { get; init; }
 
     /// <summary>
-    /// True: a filter that too few products fit gives a short answer, and a parameter that there is not is refused;
-    /// false: other products follow, and the answer names the parameter in ignored. Default: the placement's for
-    /// filters, false for parameters.
+    /// If true, the response is shorter when too few products match the filter, and unknown parameters are rejected. If
+    /// false, other products fill the response, and unknown parameters are listed in <c>ignored</c>. The default is the
+    /// placement's setting for filters and false for parameters.
     /// </summary>
     [FromQuery(Name = "strict")]
     public bool? Strict { get; init; }
 
-    /// <summary>The next of an earlier answer: products of its pages are not repeated.</summary>
+    /// <summary>The <c>next</c> value of a previous response. Products from earlier pages are not repeated.</summary>
     [FromQuery(Name = "cursor")]
     public string? Cursor { get; init; }
 
-    /// <summary>True: no visitor will see the answer, and no measurement counts it. Default false.</summary>
+    /// <summary>
+    /// Set to true if no visitor will see the response, to exclude it from metrics. The default is false.
+    /// </summary>
     [FromQuery(Name = "preview")]
     public bool? Preview { get; init; }
 
-    /// <summary>The question, checked.</summary>
+    /// <summary>Validates the query and returns the request, or null if the query is invalid.</summary>
     /// <param name="settings">The placements.</param>
-    /// <param name="longestAnswer">Most products of an answer.</param>
-    /// <param name="errors">What is wrong, by parameter; null if nothing is.</param>
-    /// <param name="isProduct">Tells an id with a comma from a list of ids.</param>
+    /// <param name="longestAnswer">The maximum number of products in a response.</param>
+    /// <param name="errors">The validation errors by parameter, or null if there are none.</param>
+    /// <param name="isProduct">Distinguishes an ID that contains a comma from a list of IDs.</param>
     public RecommendationRequest? Check(
         SettingsSnapshot settings,
         int longestAnswer,

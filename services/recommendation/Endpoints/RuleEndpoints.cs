@@ -10,7 +10,9 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Endpoints;
 
-/// <summary>Business rules: draft, try on the last week's answers, activate, retire.</summary>
+/// <summary>
+/// Endpoints to draft business rules, simulate them on last week's responses, and activate or retire them.
+/// </summary>
 internal static class RuleEndpoints
 {
     private const int MostRules = 500;
@@ -35,11 +37,11 @@ internal static class RuleEndpoints
         group.MapPost("/{number:long}/simulate", SimulateRule)
             .WithName(nameof(SimulateRule))
             .ProducesErrors(404)
-            .WithSummary("Shows what the rule would have changed in last week's answers.");
+            .WithSummary("Shows what the rule would have changed in last week's responses.");
         group.MapPost("/{number:long}/activate", ActivateRule)
             .WithName(nameof(ActivateRule))
             .ProducesErrors(404, 409)
-            .WithSummary("Activates a draft: every replica follows within two seconds.");
+            .WithSummary("Activates a draft: every replica applies it within two seconds.");
         group.MapPost("/{number:long}/retire", RetireRule)
             .WithName(nameof(RetireRule))
             .ProducesErrors(404, 409)
@@ -93,7 +95,7 @@ internal static class RuleEndpoints
             store,
             number,
             running.FirstOrDefault(experiment => experiment.Plan.NamedRules.Contains(number)) is { } trying
-                ? $"The experiment {trying.Name} is trying this rule. Stop it, or draft another rule."
+                ? $"The experiment {trying.Name} is testing this rule. Stop it, or draft another rule."
                 : "Only a draft can be changed: retire this one, draft another.",
             cancellation);
     }

@@ -7,7 +7,7 @@ using Ecom.Recommendation.Rules;
 
 namespace Ecom.Recommendation.Experiments;
 
-/// <summary>A running experiment, made ready for requests.</summary>
+/// <summary>A running experiment, prepared for assigning visitors to arms.</summary>
 internal sealed class RunningExperiment
 {
     private readonly Arm[] _arms;
@@ -15,8 +15,8 @@ internal sealed class RunningExperiment
     private readonly double _share;
 
     /// <param name="experiment">The experiment.</param>
-    /// <param name="placement">The placement as it is set.</param>
-    /// <param name="rules">The rules that arms name.</param>
+    /// <param name="placement">The placement's current settings.</param>
+    /// <param name="rules">The rules that the arms refer to.</param>
     /// <param name="shelf">All products.</param>
     public RunningExperiment(
         Experiment experiment,
@@ -48,18 +48,18 @@ internal sealed class RunningExperiment
         _ends = [.. _arms.Select((_, index) => _arms.Take(index + 1).Sum(arm => arm.Propensity))];
     }
 
-    /// <summary>Whether an arm's rules bring what they find in the catalogue.</summary>
+    /// <summary>Whether an arm has rules that select products from the catalogue.</summary>
     public bool LooksForProducts => Array.Exists(_arms, arm => arm.Rules?.LooksForProducts == true);
 
     public int Number { get; }
 
     public string Name { get; }
 
-    /// <summary>The arm of a visitor, always the same; null when the visitor does not take part.</summary>
-    /// <param name="unit">The unit of the visitor.</param>
+    /// <summary>Returns the visitor's arm, which is deterministic, or null if the visitor does not take part.</summary>
+    /// <param name="unit">The visitor's randomisation unit.</param>
     public Arm? ArmOf(long unit)
     {
-        // Two draws of their own, so that a larger share adds visitors and moves none to another arm.
+        // Two independent draws, so that raising the share adds visitors without moving any to another arm.
         if (Draw(unit, (2 * (ulong)Number) + 1) >= _share)
         {
             return null;
@@ -75,17 +75,19 @@ internal sealed class RunningExperiment
         return _arms[index].IsStopped ? null : _arms[index];
     }
 
-    /// <summary>The arm that is compared with.</summary>
+    /// <summary>The arm that the others are compared with.</summary>
     public Arm Control => _arms[0];
 
     /// <summary>
-    /// Whom experiments count: the browser when it is named, so that signing in changes no arm; else the customer. Null
-    /// when nobody is named.
+    /// Returns the randomisation unit: the browser if provided, so that signing in does not change the arm, otherwise
+    /// the customer. Returns null if neither is provided.
     /// </summary>
     public static long? UnitOf(string? customerId, string? anonymousId) =>
         Visitor.Of(anonymousId is null ? customerId : null, anonymousId) is { } visitor ? UnitOf(visitor) : null;
 
-    /// <summary>The unit of a visitor as <see cref="Visitor"/> names it: the first 64 bits of its SHA-256.</summary>
+    /// <summary>
+    /// Returns the randomisation unit of a <see cref="Visitor"/> key: the first 64 bits of its SHA-256.
+    /// </summary>
     public static long UnitOf(string visitor)
     {
         Span<byte> text = stackalloc byte[Encoding.UTF8.GetMaxByteCount(visitor.Length)];
@@ -118,14 +120,14 @@ internal sealed record Arm
 
     public required int Index { get; init; }
 
-    /// <summary>Probability of this arm for a visitor who takes part.</summary>
+    /// <summary>The probability that a participating visitor is assigned to this arm.</summary>
     public required double Propensity { get; init; }
 
     public required bool IsStopped { get; init; }
 
-    /// <summary>The placement as this arm fills it.</summary>
+    /// <summary>The placement with this arm's settings.</summary>
     public required Placement Placement { get; init; }
 
-    /// <summary>The rules of this arm; null: those that are active at the placement.</summary>
+    /// <summary>The rules of this arm, or null to use the placement's active rules.</summary>
     public required RuleSet? Rules { get; init; }
 }

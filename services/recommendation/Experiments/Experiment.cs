@@ -4,31 +4,33 @@ using Ecom.Recommendation.Placements;
 
 namespace Ecom.Recommendation.Experiments;
 
-/// <summary>One way to fill the placement.</summary>
+/// <summary>The definition of an arm, which is one way to fill the placement.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ArmPlan
 {
     [Required]
     public string Name { get; init; } = string.Empty;
 
-    /// <summary>Share of the visitors who take part, relative to the other arms. Default 1.</summary>
+    /// <summary>The arm's share of participating visitors, relative to the other arms. The default is 1.</summary>
     public double Weight { get; init; } = 1;
 
-    /// <summary>How the placement is filled; null: as it is set.</summary>
+    /// <summary>The placement settings for this arm, or null to use the current ones.</summary>
     public PlacementSettings? Settings { get; init; }
 
     /// <summary>
-    /// Numbers of the rules that hold in this arm, drafts too; empty: none; null: those that are active. Rules that are
-    /// retired or expire meanwhile end here as well.
+    /// The numbers of the rules that apply in this arm, including drafts. An empty list applies no rules, and null
+    /// applies the active ones. A rule that is retired or expires also stops applying here.
     /// </summary>
     public IReadOnlyList<long>? Rules { get; init; }
 }
 
-/// <summary>What must not become worse than in the control.</summary>
+/// <summary>A metric that must not become worse than in the control.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record GuardRail
 {
-    /// <summary>Shares of answers, where more is worse; then means of visitors, where less is worse.</summary>
+    /// <summary>
+    /// The response shares, where higher is worse, followed by the per-visitor means, where lower is worse.
+    /// </summary>
     public static IReadOnlyList<string> Names { get; } =
         ["emptyShare", "slowShare", "degradedShare", .. VisitorMetrics.Names];
 
@@ -36,14 +38,14 @@ internal sealed record GuardRail
     [Required]
     public string Metric { get; init; } = string.Empty;
 
-    /// <summary>How much worse, in the metric's own unit, is still borne. Default 0.</summary>
+    /// <summary>The degradation that is still acceptable, in the metric's unit. The default is 0.</summary>
     public double Tolerance { get; init; }
 
     [JsonIgnore]
     public bool MoreIsWorse => !VisitorMetrics.Names.Contains(Metric);
 }
 
-/// <summary>What is measured of a visitor.</summary>
+/// <summary>The metrics that are measured per visitor.</summary>
 internal static class VisitorMetrics
 {
     public static IReadOnlyList<string> Names { get; } = ["click", "cart", "buy", "revenue"];
@@ -52,7 +54,7 @@ internal static class VisitorMetrics
 /// <summary>An experiment with its state.</summary>
 internal sealed record Experiment
 {
-    /// <summary>In ids of answers.</summary>
+    /// <summary>The number that identifies the experiment in recommendation IDs.</summary>
     public required int Number { get; init; }
 
     public required string Name { get; init; }
@@ -60,15 +62,15 @@ internal sealed record Experiment
     /// <summary>The version, which increases with every change.</summary>
     public required int Version { get; init; }
 
-    /// <summary>draft, running or stopped.</summary>
+    /// <summary>The state: draft, running or stopped.</summary>
     public required string State { get; init; }
 
     public required ExperimentPlan Plan { get; init; }
 
-    /// <summary>Arms that a guard-rail stopped: their visitors get the control, uncounted.</summary>
+    /// <summary>The arms that a guard-rail stopped. Their visitors get the control and are not counted.</summary>
     public required IReadOnlyList<string> StoppedArms { get; init; }
 
-    /// <summary>Arm that was chosen at the end; null if none was.</summary>
+    /// <summary>The arm that was chosen when the experiment was stopped, or null if none was.</summary>
     public string? Winner { get; init; }
 
     public DateTimeOffset? StartedAt { get; init; }

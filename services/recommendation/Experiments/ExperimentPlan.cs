@@ -5,7 +5,7 @@ using Ecom.Recommendation.Settings;
 
 namespace Ecom.Recommendation.Experiments;
 
-/// <summary>A comparison of ways to fill a placement, as it is sent and stored.</summary>
+/// <summary>The definition of an experiment, which compares ways to fill a placement.</summary>
 /// <example>
 /// {"placement": "home", "owner": "merchandising", "metric": "click", "arms": [{"name": "control"},
 ///  {"name": "trending", "settings": {"sources": ["trending", "popular"]}}]}
@@ -15,45 +15,55 @@ internal sealed record ExperimentPlan
 {
     private const int MostArms = 8;
 
-    /// <summary>Placement whose visitors take part.</summary>
+    /// <summary>The placement whose visitors take part.</summary>
     [Required]
     public string Placement { get; init; } = string.Empty;
 
-    /// <summary>Who is responsible for it.</summary>
+    /// <summary>The person or team responsible for the experiment.</summary>
     [Required]
     public string Owner { get; init; } = string.Empty;
 
-    /// <summary>What is believed, in a sentence.</summary>
+    /// <summary>The hypothesis, in one sentence.</summary>
     public string? Hypothesis { get; init; }
 
-    /// <summary>Share of the placement's visitors that take part, above 0 to 1. Default 1.</summary>
+    /// <summary>
+    /// The share of the placement's visitors who take part, greater than 0 and at most 1. The default is 1.
+    /// </summary>
     public double Share { get; init; } = 1;
 
-    /// <summary>2 to 8 arms; the first is the control.</summary>
+    /// <summary>The arms, from 2 to 8. The first is the control.</summary>
     [Required]
     public IReadOnlyList<ArmPlan> Arms { get; init => field = value ?? []; } = [];
 
-    /// <summary>What decides: click, cart, buy (share of visitors) or revenue (a visitor). Default click.</summary>
+    /// <summary>
+    /// The primary metric: click, cart or buy (share of visitors), or revenue (per visitor). The default is click.
+    /// </summary>
     public string Metric { get; init; } = "click";
 
-    /// <summary>Outcomes count this long after a visitor's first answer, 0.0003 to 720 hours. Default 24.</summary>
+    /// <summary>
+    /// How long outcomes count after a visitor's first response, from 0.0003 to 720 hours. The default is 24.
+    /// </summary>
     public double WindowHours { get; init; } = 24;
 
-    /// <summary>Probability of ever deciding for a difference that is none, 0.001 to 0.2. Default 0.05.</summary>
+    /// <summary>
+    /// The probability of a false positive over the entire experiment, from 0.001 to 0.2. The default is 0.05.
+    /// </summary>
     public double Alpha { get; init; } = 0.05;
 
-    /// <summary>Visitors at which the interval is to be narrowest. Default 10,000. It holds at any number.</summary>
+    /// <summary>
+    /// The number of visitors that the interval is optimised for. It is valid at any number. The default is 10,000.
+    /// </summary>
     public int PlannedVisitors { get; init; } = 10_000;
 
-    /// <summary>What must not become worse: an arm for which it does is stopped.</summary>
+    /// <summary>The metrics that must not become worse. An arm that violates one is stopped.</summary>
     public IReadOnlyList<GuardRail> GuardRails { get; init => field = value ?? []; } = [];
 
-    /// <summary>All rules that arms name, each once.</summary>
+    /// <summary>The distinct rules that the arms refer to.</summary>
     [JsonIgnore]
     public IEnumerable<long> NamedRules => Arms.SelectMany(arm => arm.Rules ?? []).Distinct();
 
-    /// <summary>What is wrong, by JSON path; empty when nothing is.</summary>
-    /// <param name="longestAnswer">Most products that one answer may hold.</param>
+    /// <summary>Returns the validation errors by JSON path.</summary>
+    /// <param name="longestAnswer">The maximum number of products in a response.</param>
     public Dictionary<string, string[]> Check(int longestAnswer)
     {
         var errors = new Dictionary<string, string[]>();

@@ -2,7 +2,7 @@ using Ecom.Algorithms.Evaluation;
 
 namespace Ecom.Recommendation.Experiments;
 
-/// <summary>What an experiment shows so far; it may be looked at as often as wanted.</summary>
+/// <summary>The results of an experiment so far. They remain valid however often they are checked.</summary>
 internal sealed record ExperimentResults
 {
     private const double MismatchLevel = 0.001;
@@ -15,33 +15,37 @@ internal sealed record ExperimentResults
 
     public required string StoppingRule { get; init; }
 
-    /// <summary>Probability of these numbers of visitors when assignment and logging are right.</summary>
+    /// <summary>
+    /// The probability of visitor counts at least this uneven if assignment and logging work correctly.
+    /// </summary>
     public required double SampleRatioPValue { get; init; }
 
-    /// <summary>Whether the arms are not comparable: find the fault, do not read the differences.</summary>
+    /// <summary>Whether the arms are not comparable. If true, find the cause and ignore the differences.</summary>
     public required bool SampleRatioMismatch { get; init; }
 
     public required IReadOnlyList<ArmResult> Arms { get; init; }
 
-    /// <summary>Arms for which a guard-rail is broken.</summary>
+    /// <summary>The guard-rail violations, by arm and metric.</summary>
     public required IReadOnlyList<BrokenRail> BrokenGuardRails { get; init; }
 
-    /// <summary>running, mismatch, or the arm that is better: what the numbers say, for a person to decide.</summary>
+    /// <summary>
+    /// The conclusion from the data: running, mismatch, or the name of the better arm. It does not stop the experiment.
+    /// </summary>
     public required string Verdict { get; init; }
 
-    /// <summary>Analyses counts.</summary>
+    /// <summary>Computes the results from the arms' counters.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="counts">One entry per arm, in order.</param>
     public static ExperimentResults Of(Experiment experiment, IReadOnlyList<ArmCounts> counts)
     {
         var plan = experiment.Plan;
 
-        // Each arm beyond the control is a chance of its own to err.
+        // Bonferroni correction: each arm other than the control is a separate comparison.
         var alpha = plan.Alpha / (plan.Arms.Count - 1);
         var ratio = SampleRatio.PValue(
             [.. counts.Select(arm => arm.Visitors)], [.. plan.Arms.Select(arm => arm.Weight)]);
 
-        // An arm that was stopped gets no more visitors: its share says nothing.
+        // A stopped arm receives no more visitors, so its share is meaningless.
         var isMismatch = experiment.StoppedArms.Count == 0 && ratio < MismatchLevel;
         var arms = counts.Select(arm => ArmResult.Of(plan, arm, counts[0], alpha)).ToArray();
         var best = arms.Skip(1)
@@ -63,7 +67,9 @@ internal sealed record ExperimentResults
         };
     }
 
-    /// <summary>Guard-rails for which an arm is certainly worse than the control by more than is borne.</summary>
+    /// <summary>
+    /// Returns the guard-rails on which an arm is significantly worse than the control by more than the tolerance.
+    /// </summary>
     private static IEnumerable<BrokenRail> Broken(Experiment experiment, IReadOnlyList<ArmCounts> counts)
     {
         var plan = experiment.Plan;
@@ -89,7 +95,7 @@ internal sealed record ExperimentResults
     }
 }
 
-/// <summary>A mean; no ends while there are too few visitors.</summary>
+/// <summary>A mean with its confidence interval. The bounds are null while there are too few visitors.</summary>
 internal sealed record MetricInterval
 {
     /// <summary>The mean per visitor: a share from 0 to 1, or revenue in minor units of the base currency.</summary>
@@ -109,7 +115,9 @@ internal sealed record MetricInterval
     };
 }
 
-/// <summary>A difference of two means; no ends while there are too few visitors.</summary>
+/// <summary>
+/// The difference of two means with its confidence interval. The bounds are null while there are too few visitors.
+/// </summary>
 internal sealed record MetricDifference
 {
     /// <summary>The arm's mean minus the control's, in the metric's unit.</summary>
@@ -121,7 +129,7 @@ internal sealed record MetricDifference
     /// <summary>The upper bound of the confidence interval.</summary>
     public double? High { get; init; }
 
-    /// <summary>Always-valid.</summary>
+    /// <summary>The always-valid p-value.</summary>
     public required double PValue { get; init; }
 
     public static MetricDifference Of(SequentialDifference found) => new()
@@ -133,21 +141,21 @@ internal sealed record MetricDifference
     };
 }
 
-/// <summary>A guard-rail that an arm broke.</summary>
+/// <summary>A guard-rail that an arm violated.</summary>
 internal sealed record BrokenRail
 {
     public required string Arm { get; init; }
 
     public required string Metric { get; init; }
 
-    /// <summary>To the control.</summary>
+    /// <summary>The difference from the control.</summary>
     public required double Difference { get; init; }
 
     /// <summary>The deterioration that was allowed, in the metric's unit.</summary>
     public required double Tolerance { get; init; }
 }
 
-/// <summary>One arm's numbers.</summary>
+/// <summary>The results of one arm.</summary>
 internal sealed record ArmResult
 {
     public required string Arm { get; init; }
@@ -155,16 +163,16 @@ internal sealed record ArmResult
     /// <summary>The number of visitors assigned to the arm.</summary>
     public required long Visitors { get; init; }
 
-    /// <summary>Visitors whose window is over; means and differences are theirs.</summary>
+    /// <summary>The number of visitors whose window has ended. Means and differences are computed over them.</summary>
     public required long MeasuredVisitors { get; init; }
 
     /// <summary>The number of recommendation responses served.</summary>
     public required long Answers { get; init; }
 
-    /// <summary>Mean of each metric with its interval.</summary>
+    /// <summary>The mean of each metric, with its confidence interval.</summary>
     public required IReadOnlyDictionary<string, MetricInterval> Means { get; init; }
 
-    /// <summary>Difference to the control; of the control itself zero.</summary>
+    /// <summary>The difference from the control for each metric. It is zero for the control itself.</summary>
     public required IReadOnlyDictionary<string, MetricDifference> Differences { get; init; }
 
     public static ArmResult Of(ExperimentPlan plan, ArmCounts arm, ArmCounts control, double alpha) => new()
@@ -186,15 +194,17 @@ internal sealed record ArmResult
     };
 }
 
-/// <summary>What was counted of an arm.</summary>
+/// <summary>The counters of an experiment arm.</summary>
 internal sealed record ArmCounts
 {
     public required int Arm { get; init; }
 
-    /// <summary>Visitors who were given an answer.</summary>
+    /// <summary>The number of visitors who received a response.</summary>
     public required long Visitors { get; init; }
 
-    /// <summary>Those whose window is over: the ones that are compared, since their outcomes change no more.</summary>
+    /// <summary>
+    /// The number of visitors whose window has ended. Only they are compared, because their outcomes are final.
+    /// </summary>
     public required long Measured { get; init; }
 
     public required long Clicked { get; init; }
@@ -203,7 +213,7 @@ internal sealed record ArmCounts
 
     public required long Bought { get; init; }
 
-    /// <summary>Minor units of the base currency.</summary>
+    /// <summary>The revenue in minor units of the base currency.</summary>
     public required double Revenue { get; init; }
 
     public required double RevenueSquared { get; init; }
@@ -216,7 +226,7 @@ internal sealed record ArmCounts
 
     public required long Degraded { get; init; }
 
-    /// <summary>Sample of a metric of visitors or of a share of answers.</summary>
+    /// <summary>Returns the sample for a per-visitor metric or a share of responses.</summary>
     public ArmSample Sample(string metric) => metric switch
     {
         "click" => ArmSample.Of(Measured, Clicked, Clicked),

@@ -4,8 +4,8 @@ using Ecom.ServiceDefaults.Jobs;
 namespace Ecom.Recommendation.Jobs;
 
 /// <summary>
-/// Searches Redis for erased visitors, some time after their erasure. Whoever writes a visitor's values checks for an
-/// erasure afterwards, but may fail or die before that.
+/// Sweeps Redis for erased visitors some time after their erasure. Every writer checks for an erasure after it writes a
+/// visitor's values, but it can fail or crash before that check.
 /// </summary>
 internal sealed class ErasureJob(RedisErasure erasure, Leases leases, ILogger<ErasureJob> logger)
     : LeasedJob("erasure", TimeSpan.FromMinutes(30), leases, logger)

@@ -5,8 +5,8 @@ using Ecom.ServiceDefaults.Jobs;
 namespace Ecom.Recommendation.Jobs;
 
 /// <summary>
-/// Stops arms that break a guard-rail, and the experiment when only its control is left. A mismatch of the sample ratio
-/// stops nothing: it is shown and logged.
+/// Stops arms that violate a guard-rail, and stops the experiment when only the control is left. A sample ratio
+/// mismatch is only reported.
 /// </summary>
 internal sealed partial class GuardRailJob(
     ExperimentStore experiments,
@@ -40,7 +40,7 @@ internal sealed partial class GuardRailJob(
         }
     }
 
-    // Counting looks at every visitor of the experiment: it is done where something depends on it.
+    // Counting scans every visitor of the experiment, so it is skipped when there are no guard-rails.
     private async Task<IReadOnlyList<BrokenRail>> FindBrokenAsync(
         Experiment experiment, CancellationToken cancellation) =>
         experiment.Plan.GuardRails.Count == 0

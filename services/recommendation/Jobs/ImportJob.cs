@@ -5,8 +5,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Recommendation.Jobs;
 
 /// <summary>
-/// Makes the lists of visitors with imported history, and what they bought, hid and carry, in one pass when the import
-/// is through: each visitor once, however much came.
+/// Builds the lists and states of visitors with imported history in one pass after the import has finished, so that
+/// each visitor is processed once.
 /// </summary>
 internal sealed class ImportJob(
     ImportedVisitors imported,
@@ -19,7 +19,7 @@ internal sealed class ImportJob(
 {
     private const int BatchSize = 500;
 
-    // An import that never pauses is not waited for longer.
+    // The maximum wait for an import that never pauses.
     private static readonly TimeSpan _longestWait = TimeSpan.FromMinutes(5);
 
     protected override async Task RunAsync(CancellationToken cancellation)

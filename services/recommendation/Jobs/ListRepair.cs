@@ -91,6 +91,6 @@ internal sealed partial class ListRepair(
     private static string GetKey(Generation generation) => $"recommendation:position:{generation.Number}";
 
     [LoggerMessage(Level = LogLevel.Warning,
-        Message = "Redis restarted: generation {Generation} is whole again after {Visitors} visitors were made again")]
+        Message = "Redis restarted: generation {Generation} was recovered by rebuilding {Visitors} visitors")]
     private partial void LogRepaired(long generation, int visitors);
 }

@@ -6,9 +6,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Jobs;
 
-/// <summary>
-/// Counts outcomes of answers, announces the quality of models when an hour is over, deletes what is old.
-/// </summary>
+/// <summary>Counts the outcomes of responses, publishes model quality after each hour and deletes old data.</summary>
 internal sealed class OutcomeJob(
     OutcomeStore outcomes,
     MetricStore metrics,
@@ -40,7 +38,7 @@ internal sealed class OutcomeJob(
         }
     }
 
-    // Names come back from storefronts: only those that there are become attributes.
+    // Placement names are sent back by storefronts, so only known names become metric attributes.
     private void Report(IReadOnlyList<Credit> credits)
     {
         var known = credits.Where(credit => settings.Now.Find(credit.Answer.Placement) is not null);

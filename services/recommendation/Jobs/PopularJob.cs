@@ -5,8 +5,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Recommendation.Jobs;
 
 /// <summary>
-/// Counts popular and trending products again and puts the lists into Redis: what everybody can always be shown. Takes
-/// out days too old to count.
+/// Recomputes the popular and trending lists, which are the fallback for every visitor, and writes them to Redis.
+/// Deletes days that are too old to count.
 /// </summary>
 internal sealed class PopularJob(
     PopularityStore popularity,

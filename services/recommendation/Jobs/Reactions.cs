@@ -9,13 +9,14 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Recommendation.Jobs;
 
 /// <summary>
-/// Makes new lists for visitors who did something, from their whole history and the served model, without training.
+/// Rebuilds the lists of active visitors from their full history and the served model, without training.
 /// </summary>
 /// <remarks>
-/// A waiting visitor's list is made once, however much happened. Replicas may make the same list at once: the one that
-/// has seen more stays. Bounded: beyond a number of waiting visitors, and beyond a third of a processor while many
-/// wait, lists come later, at the latest when the visitor asks or with the next generation. What was bought, hidden or
-/// put into the cart is written by <see cref="ApplyAsync"/>, before the message is acknowledged.
+/// A queued visitor's list is built once, regardless of the number of events. If replicas build the same list
+/// concurrently, the one based on newer data wins. The queue length is limited, and so is CPU use under load (a third
+/// of a core). Beyond those limits, a list is built at the latest on the visitor's next request or with the next
+/// generation. Purchases, hidden products and carts are written by <see cref="ApplyAsync"/> before the message is
+/// acknowledged.
 /// </remarks>
 internal sealed partial class Reactions(
     VisitorStore visitors,
@@ -31,21 +32,21 @@ internal sealed partial class Reactions(
     private const int Crowd = 2 * AtOnce;
     private static readonly TimeSpan _afterFailure = TimeSpan.FromSeconds(1);
 
-    // A visitor without any history is asked for again after this.
+    // A visitor without any history is looked up again after this time.
     private static readonly TimeSpan _strangerLifetime = TimeSpan.FromMinutes(5);
 
     private readonly WaitingVisitors _waiting = new();
     private readonly Channel<bool> _wake = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
-    /// <summary>Asks for new lists for visitors, soon; returns at once.</summary>
+    /// <summary>Queues visitors for a list update and returns immediately.</summary>
     public void Touch(IEnumerable<string> touched)
     {
         _waiting.Add(touched);
         _wake.Writer.TryWrite(true);
     }
 
-    /// <summary>Writes what visitors bought, hid and have in the cart, and asks for new lists.</summary>
+    /// <summary>Writes the visitors' purchases, hidden products and carts, and queues them for a list update.</summary>
     public async Task ApplyAsync(IReadOnlyCollection<string> touched, CancellationToken cancellation)
     {
         await WriteStatesAsync(touched, cancellation);
@@ -53,7 +54,7 @@ internal sealed partial class Reactions(
     }
 
     /// <summary>
-    /// Writes what visitors bought, hid and have in the cart, and their segments; lists follow when they ask.
+    /// Writes the visitors' purchases, hidden products, carts and segments. Lists are updated on their next request.
     /// </summary>
     public async Task WriteStatesAsync(IReadOnlyCollection<string> touched, CancellationToken cancellation)
     {
@@ -65,9 +66,7 @@ internal sealed partial class Reactions(
         }
     }
 
-    /// <summary>
-    /// Makes the lists of visitors, and writes what they bought, hid and carry, and their segments.
-    /// </summary>
+    /// <summary>Builds the visitors' lists and writes their purchases, hidden products, carts and segments.</summary>
     public async Task MakeAsync(IReadOnlyCollection<string> wanted, CancellationToken cancellation)
     {
         using var span = Telemetry.Source.StartActivity("react to visitors");
@@ -81,7 +80,7 @@ internal sealed partial class Reactions(
                 visitor, read.Ticket, VisitorState.Encode(read.Ticket, [], [], []), _strangerLifetime))));
             if (current.Served is { } served)
             {
-                // A browser that became a customer's has no history any more: its list must not stay either.
+                // A browser that was merged into a customer has no history left, so its list must be cleared too.
                 var made = read.Visitors.Select(history => new VisitorValue(
                     history.Visitor, read.Ticket, maker.Make(history, read.Ticket, served.Model)));
                 await lists.WriteListsAsync(served.Generation.Number, made.Concat(strangers.Select(visitor =>
@@ -97,7 +96,7 @@ internal sealed partial class Reactions(
         }
     }
 
-    /// <summary>What a visitor bought, hid, carries and touched, and the segment, as it is stored.</summary>
+    /// <summary>Encodes a visitor's purchases, hidden products, cart, interactions and segment for storage.</summary>
     public static VisitorValue StateOf(VisitorHistory history, long ticket) => new(
         history.Visitor,
         ticket,
@@ -123,7 +122,7 @@ internal sealed partial class Reactions(
                 }
                 catch (Exception error) when (!stoppingToken.IsCancellationRequested)
                 {
-                    // They wait again, with all the others that come meanwhile.
+                    // Requeue them with the visitors that arrive in the meantime.
                     LogFailed(taken.Count, error.Message);
                     Touch(taken.Keys);
                     await Task.Delay(_afterFailure, stoppingToken);
@@ -151,7 +150,9 @@ internal sealed partial class Reactions(
     private partial void LogFailed(int count, string reason);
 }
 
-/// <summary>Visitors who wait for a new list, each once, and since when. Bounded and thread-safe.</summary>
+/// <summary>
+/// A bounded, thread-safe set of the visitors who are waiting for a new list, with the time they were added.
+/// </summary>
 internal sealed class WaitingVisitors
 {
     private const int MostWaiting = 50_000;
@@ -160,7 +161,7 @@ internal sealed class WaitingVisitors
 
     public int Count => _waiting.Count;
 
-    /// <summary>Lets visitors wait from now on, unless they do already or there is no room.</summary>
+    /// <summary>Adds visitors unless they are already waiting or the set is full.</summary>
     public void Add(IEnumerable<string> touched)
     {
         var now = Stopwatch.GetTimestamp();
@@ -176,7 +177,7 @@ internal sealed class WaitingVisitors
         }
     }
 
-    /// <summary>Takes some out, each with the timestamp since which they waited.</summary>
+    /// <summary>Removes some visitors and returns them with the timestamp at which each was added.</summary>
     public Dictionary<string, long> Take(int most)
     {
         var taken = new Dictionary<string, long>(most, StringComparer.Ordinal);

@@ -9,9 +9,9 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Recommendation.Jobs;
 
 /// <summary>
-/// Makes a wanted generation: a list for every customer and every browser seen lately, similar products for every
-/// product; then serves it. Progress is saved after each batch of visitors, so that it continues where it stopped, on
-/// this replica or another. What Redis lost is repaired at once, or else rebuilt from the start.
+/// Builds a requested generation and then serves it. A generation has a list for every customer and recently seen
+/// browser, and similar products for every product. Progress is saved after each batch, so any replica can resume. Data
+/// that Redis lost is repaired immediately if possible, and otherwise rebuilt from scratch.
 /// </summary>
 internal sealed partial class RefreshJob(
     GenerationStore generations,
@@ -45,7 +45,7 @@ internal sealed partial class RefreshJob(
         var current = await generations.ReadCurrentAsync(cancellation);
         var isLost = !await repair.TryRecoverAsync(current, ofRedis, cancellation);
 
-        // Without a generation nothing tells whether Redis has gone back.
+        // Without a generation, there is no way to detect that Redis has reverted to older data.
         if ((isLost || current is null) && ofRedis != _erasedIn)
         {
             await erasure.EraseAgainAsync(cancellation);
@@ -108,7 +108,7 @@ internal sealed partial class RefreshJob(
     private async Task<string?> ReadEpochAsync() =>
         await epochs.TryReadAsync() is { } epoch ? CompactList.InEpoch(epoch) : null;
 
-    // Null when another version is wanted by now, or Redis has lost something.
+    // Returns null if another version has been requested in the meantime or Redis has lost data.
     private async Task<Generation?> WritePersonalListsAsync(
         Generation wanted, ModelWithIds model, bool isUrgent, CancellationToken cancellation)
     {
@@ -167,7 +167,7 @@ internal sealed partial class RefreshJob(
 
     private async Task DropOldAsync(CancellationToken cancellation)
     {
-        // All that were ever dropped, in the same pass over the keys: an earlier one may have been interrupted.
+        // Deletes all dropped generations in one key scan, because an earlier deletion may have been interrupted.
         if (await generations.DropOldAsync(cancellation) is not [])
         {
             await lists.DeleteAsync(await generations.ReadDroppedAsync(cancellation), cancellation);

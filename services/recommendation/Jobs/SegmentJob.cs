@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Jobs;
 
-/// <summary>Counts again what is popular in each segment and puts the lists into Redis.</summary>
+/// <summary>Recomputes the popular products of each segment and writes the lists to Redis.</summary>
 internal sealed class SegmentJob(
     SegmentStore segments,
     ListStore lists,

@@ -15,8 +15,7 @@ internal sealed class TogetherJob(
     ILogger<TogetherJob> logger)
     : LeasedJob("bought-together", options.Value.TogetherInterval, leases, logger)
 {
-    // Bound the memory and the time of a count. What a dealer buys by the hundred says nothing about what goes
-    // together.
+    // These limit the memory and time of a count. Wholesale baskets do not indicate which products belong together.
     private const int MostBaskets = 100_000;
     private const int LargestBasket = 200;
 

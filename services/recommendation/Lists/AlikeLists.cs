@@ -3,23 +3,24 @@ using System.Runtime.CompilerServices;
 namespace Ecom.Recommendation.Lists;
 
 /// <summary>
-/// Products of the same category or brand, for those that the served model knows nothing similar to: new arrivals.
+/// Finds products of the same category or brand for products that the model has no neighbours for, such as new
+/// arrivals.
 /// </summary>
-/// <remarks>Computed on first use, and again when the shop has sent more products.</remarks>
+/// <remarks>A list is computed on first use, and again after the shop has added products.</remarks>
 internal sealed class AlikeLists(Catalogue catalogue)
 {
     private const int Longest = 50;
 
-    // The price alone makes no product like another.
+    // A similar price alone is not enough to reach this threshold.
     private const float LeastLikeness = 0.3f;
 
-    // Of products that are equally alike the popular ones come first.
+    // Among equally similar products, the popular ones come first.
     private const float Popular = 0.1f;
 
-    // Kept as long as the product's master data are.
+    // An entry lives as long as the product's master data.
     private readonly ConditionalWeakTable<ProductFacts, Found> _lists = [];
 
-    /// <summary>The products most like one, best first; empty if none are, or if it is not known.</summary>
+    /// <summary>Returns the most similar products, best first. The result is empty for an unknown product.</summary>
     public RankedProduct[] Of(string productId)
     {
         if (catalogue.Find(productId) is not { } product)
@@ -37,7 +38,6 @@ internal sealed class AlikeLists(Catalogue catalogue)
         return found.Products;
     }
 
-    /// <summary>The product with an id.</summary>
     public Product ProductOf(string productId) => catalogue.Intern(productId);
 
     private static RankedProduct[] Find(Product product, ProductFacts facts, Product[] shelf)

@@ -4,12 +4,14 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Recommendation.Lists;
 
-/// <summary>All products in memory, followed several times a second: names for reasons, stock for what may be
-/// shown.</summary>
+/// <summary>
+/// An in-memory cache of all products, refreshed several times a second. It provides names for reasons and stock for
+/// availability.
+/// </summary>
 internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
     : Follower("the catalogue", TimeSpan.FromMilliseconds(300), logger)
 {
-    // A change may commit later than one that was stamped after it: look back further than a transaction lasts.
+    // Changes can commit out of timestamp order, so each read looks back further than a transaction lasts.
     private static readonly TimeSpan _overlap = TimeSpan.FromSeconds(15);
 
     private readonly ConcurrentDictionary<string, Product> _products = new(StringComparer.Ordinal);
@@ -20,22 +22,22 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
     private int _count;
     private DateTimeOffset _since = DateTimeOffset.UnixEpoch;
 
-    /// <summary>Numbers of products are below it.</summary>
+    /// <summary>The exclusive upper bound of product numbers.</summary>
     public int Count => Volatile.Read(ref _count);
 
-    /// <summary>The shop's products by id; their facts say whether each may be shown now.</summary>
+    /// <summary>The shop's products, ordered by ID. Their facts indicate whether each can be shown now.</summary>
     public Product[] Shelf => _shelf;
 
-    /// <summary>A product; null if neither the shop, nor a model, nor a list knows it.</summary>
+    /// <summary>Returns a product, or null if it is not in the catalogue, a model or a list.</summary>
     public Product? Find(string productId) => _products.GetValueOrDefault(productId);
 
-    /// <summary>The product whose id has a hash; null if it is not known.</summary>
+    /// <summary>Returns the product with the given ID hash, or null if it is unknown.</summary>
     public Product? Find(ulong hash) => _byHash.GetValueOrDefault(hash);
 
     /// <summary>Whether a product may be shown.</summary>
     public bool CanBeSold(string productId) => Find(productId)?.Facts.CanBeSold ?? (_shelf.Length == 0);
 
-    /// <summary>The product with an id, known from now on.</summary>
+    /// <summary>Returns the product with the given ID, adding it if it is unknown.</summary>
     public Product Intern(string productId)
     {
         if (_products.TryGetValue(productId, out var known))
@@ -68,7 +70,7 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
         var isNew = false;
         foreach (var master in changed)
         {
-            // The look back finds most changes again.
+            // Because reads overlap, most changes are seen more than once.
             var version = (master.Version, master.SoldOut);
             if (_versions.TryGetValue(master.ProductId, out var known) && known == version)
             {
@@ -88,7 +90,7 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
         _since = now - _overlap;
     }
 
-    // From the catalogue's first product on, products that only events or models know are no longer shown.
+    // Once the catalogue has a product, products known only from events or models are no longer shown.
     private void SetShelf(Product[] shelf)
     {
         lock (_adding)

@@ -3,19 +3,20 @@ using System.Buffers.Binary;
 namespace Ecom.Recommendation.Lists;
 
 /// <summary>
-/// A list made with a model as one binary value of 7 bytes per item, read in place: items are positions in the model's
-/// own list of products.
+/// A model's list as one binary value of 7 bytes per item, read in place. Items are positions in the model's product
+/// list.
 /// </summary>
 /// <remarks>
-/// Version byte, ticket (8), number of items (2), number of reasons (1), the reasons (3 each), then for each item its
-/// position (3), its score (the upper 3 bytes of a float), and the number of its reason (1; 255 is none). Twenty items
-/// with as many reasons are 212 bytes; a hundred with twenty reasons 772.
+/// The layout is a version byte, the sequence number (8), the item count (2), the reason count (1) and the reasons (3
+/// each). Each item then has its position (3), its score (the upper 3 bytes of a float) and its reason index (1, where
+/// 255 is none). Twenty items with twenty reasons take 212 bytes, and a hundred items with twenty reasons take 772.
 /// </remarks>
 internal readonly ref struct CompactList
 {
     private const byte Version = 2;
 
-    // Grows when values are read as before, but made of something else: they serve until new ones are there.
+    // Incremented when the format stays the same but lists are computed differently. Old lists are served until
+    // replaced.
     private const int Making = 2;
     private const int HeadLength = 12;
     private const int ReasonLength = 3;
@@ -26,7 +27,9 @@ internal readonly ref struct CompactList
     private readonly ReadOnlySpan<byte> _reasons;
     private readonly ReadOnlySpan<byte> _items;
 
-    /// <param name="value">What <see cref="Encode"/> made; a missing or foreign value is an empty list.</param>
+    /// <param name="value">
+    /// The output of <see cref="Encode"/>. A missing or unrecognised value is an empty list.
+    /// </param>
     public CompactList(ReadOnlySpan<byte> value)
     {
         if (value.Length < HeadLength || value[0] != Version)
@@ -48,7 +51,7 @@ internal readonly ref struct CompactList
     }
 
     /// <summary>
-    /// An epoch of Redis, for lists of this format: others are rebuilt like lost ones.
+    /// Combines a Redis epoch with the list format, so that lists in another format are rebuilt like lost ones.
     /// </summary>
     public static string InEpoch(string epoch) => $"{epoch}#{Version}.{Making}";
 
@@ -59,12 +62,14 @@ internal readonly ref struct CompactList
         return listEpoch?.EndsWith(suffix, StringComparison.Ordinal) == true ? listEpoch[..^suffix.Length] : null;
     }
 
-    /// <summary>Tells what the list was made from: see <see cref="Storage.VisitorStore"/>.</summary>
+    /// <summary>
+    /// The sequence number of the data that the list was built from. See <see cref="Storage.VisitorStore"/>.
+    /// </summary>
     public long Ticket { get; }
 
     public int Count { get; }
 
-    /// <summary>Position of the item's product in the model.</summary>
+    /// <summary>Returns the position of the item's product in the model.</summary>
     public int ProductAt(int item) => Position(_items[(item * ItemLength)..]);
 
     public float ScoreAt(int item) => BitConverter.Int32BitsToSingle(
@@ -72,15 +77,15 @@ internal readonly ref struct CompactList
         | (_items[(item * ItemLength) + 4] << 16)
         | (_items[(item * ItemLength) + 5] << 24));
 
-    /// <summary>Position of the product that the item is there for; -1 if none.</summary>
+    /// <summary>Returns the position of the product that is the reason for the item, or -1 if there is none.</summary>
     public int ReasonAt(int item)
     {
         var reason = _items[(item * ItemLength) + 6];
         return reason * ReasonLength >= _reasons.Length ? -1 : Position(_reasons[(reason * ReasonLength)..]);
     }
 
-    /// <summary>At most 65,535 items, best first; of more than 255 reasons the later ones are not kept.</summary>
-    /// <exception cref="InvalidDataException">The model has more products than three bytes count.</exception>
+    /// <summary>Encodes at most 65,535 items, best first. Only the first 255 reasons are stored.</summary>
+    /// <exception cref="InvalidDataException">A product position does not fit in three bytes.</exception>
     public static byte[] Encode(long ticket, IReadOnlyList<ModelItem> items)
     {
         var reasons = new List<int>();
@@ -88,7 +93,7 @@ internal readonly ref struct CompactList
         {
             if (item.Product >= MostPositions)
             {
-                throw new InvalidDataException($"Lists hold products up to number {MostPositions:N0} of a model.");
+                throw new InvalidDataException($"Lists support at most {MostPositions:N0} products per model.");
             }
 
             if (item.Because >= 0 && reasons.Count < NoReason && !reasons.Contains(item.Because))
@@ -128,8 +133,8 @@ internal readonly ref struct CompactList
         (bytes[0], bytes[1], bytes[2]) = ((byte)position, (byte)(position >> 8), (byte)(position >> 16));
 }
 
-/// <summary>An item of a list that a model made: positions in the model's products.</summary>
+/// <summary>An item of a model's list. Products are positions in the model's product list.</summary>
 /// <param name="Product">The product.</param>
 /// <param name="Score">Comparable within one list only.</param>
-/// <param name="Because">The product of the history that weighed most; -1 if none did.</param>
+/// <param name="Because">The product in the history that contributed most, or -1 if none did.</param>
 internal readonly record struct ModelItem(int Product, float Score, int Because);

@@ -7,7 +7,7 @@ using RefillCheck = Ecom.ServiceDefaults.Online.RefillCheck;
 
 namespace Ecom.Recommendation.Lists;
 
-/// <summary>The served generation and its model in memory, followed every second by each replica.</summary>
+/// <summary>Holds the served generation and its model in memory. Each replica refreshes it every second.</summary>
 internal sealed partial class CurrentModel(
     GenerationStore generations,
     RedisEpoch epochs,
@@ -20,7 +20,7 @@ internal sealed partial class CurrentModel(
     private volatile ServedModel? _served;
     private volatile bool _isLost;
 
-    /// <summary>Null until a first model was promoted and its lists were made.</summary>
+    /// <summary>The served model, or null until a model has been promoted and its lists have been built.</summary>
     public ServedModel? Served => _served;
 
     /// <summary>Whether Redis lost some of the served lists, and they are being rebuilt.</summary>
@@ -60,26 +60,24 @@ internal sealed partial class CurrentModel(
     private partial void LogServing(int version, string trainer, long generation);
 }
 
-/// <summary>What is served.</summary>
-/// <param name="Generation">Which set of lists.</param>
-/// <param name="Model">What they were made with.</param>
-/// <param name="Products">The model's products: positions in lists are positions here.</param>
+/// <summary>The generation and model that are being served.</summary>
+/// <param name="Generation">The set of lists.</param>
+/// <param name="Model">The model that the lists were built with.</param>
+/// <param name="Products">The model's products. Positions in lists are indexes into this array.</param>
 internal sealed record ServedModel(Generation Generation, ModelWithIds Model, Product[] Products)
 {
-    /// <summary>
-    /// Similar products by position, as they were read: within a generation they never change, so they are kept.
-    /// </summary>
+    /// <summary>The cached similar-product lists by position. They never change within a generation.</summary>
     public byte[]?[] Similar { get; } = new byte[]?[Products.Length];
 }
 
-/// <summary>A recommender that speaks product ids instead of indexes.</summary>
+/// <summary>Wraps a recommender to use product IDs instead of indexes.</summary>
 internal sealed class ModelWithIds
 {
     private readonly IRecommender _recommender;
     private readonly Dictionary<string, int> _indexes;
 
     /// <param name="recommender">The model.</param>
-    /// <param name="learnt">What it learnt that kinds of event count; null if it learnt none.</param>
+    /// <param name="learnt">The learnt weights of the event kinds, or null if the model has none.</param>
     public ModelWithIds(IRecommender recommender, IReadOnlyDictionary<string, double>? learnt = null)
     {
         LearntWeights = learnt;
@@ -89,10 +87,10 @@ internal sealed class ModelWithIds
 
     public IReadOnlyList<string> ProductIds => _recommender.ItemIds;
 
-    /// <summary>What kinds of event count, see ModelPromoted; null if the model learnt none.</summary>
+    /// <summary>The learnt weights of the event kinds (see ModelPromoted), or null if the model has none.</summary>
     public IReadOnlyDictionary<string, double>? LearntWeights { get; }
 
-    /// <exception cref="InvalidDataException">The artefact is damaged or of another kind.</exception>
+    /// <exception cref="InvalidDataException">The artefact is corrupt or of the wrong kind.</exception>
     public static async Task<ModelWithIds> LoadAsync(
         ArtefactCache artefacts, Generation generation, CancellationToken cancellation)
     {
@@ -105,17 +103,14 @@ internal sealed class ModelWithIds
                 : null);
     }
 
-    /// <summary>Position of a product; -1 if the model does not know it.</summary>
+    /// <summary>Returns the position of a product, or -1 if the model does not know it.</summary>
     public int PositionOf(string productId) => _indexes.GetValueOrDefault(productId, -1);
 
-    /// <summary>
-    /// The best products for a history, the newest last, each with its weight; products that the model does not know
-    /// are ignored.
-    /// </summary>
-    /// <param name="history">What the visitor touched.</param>
-    /// <param name="exclude">Products never to answer.</param>
-    /// <param name="count">Most products, not counting those of the history.</param>
-    /// <param name="ofHistory">Most products of the history.</param>
+    /// <summary>Returns the best products for a weighted history. Products unknown to the model are ignored.</summary>
+    /// <param name="history">The products that the visitor interacted with, newest last.</param>
+    /// <param name="exclude">The products to exclude.</param>
+    /// <param name="count">The maximum number of products from outside the history.</param>
+    /// <param name="ofHistory">The maximum number of products from the history.</param>
     public IReadOnlyList<ModelItem> Recommend(
         IReadOnlyCollection<(string Product, float Weight)> history,
         IReadOnlyCollection<string> exclude,
@@ -134,7 +129,7 @@ internal sealed class ModelWithIds
             new ModelItem(item.Item, item.Score, item.Because))];
     }
 
-    /// <summary>The products most similar to one of <see cref="ProductIds"/>, by its position there.</summary>
+    /// <summary>Returns the products most similar to the one at a position in <see cref="ProductIds"/>.</summary>
     public IReadOnlyList<ModelItem> SimilarTo(int index, int count) =>
         [.. _recommender.SimilarItems(index, count).Select(item => new ModelItem(item.Item, item.Score, -1))];
 

@@ -5,14 +5,14 @@ using Ecom.ServiceDefaults.Storage;
 
 namespace Ecom.Recommendation.Lists;
 
-/// <summary>The promoted model of ratings in memory, followed by each replica.</summary>
+/// <summary>Holds the promoted rating model in memory. Each replica polls for changes.</summary>
 internal sealed partial class CurrentRatings(
     RatingStore store, ArtefactCache artefacts, ILogger<CurrentRatings> logger)
-    : Follower("the model of ratings", TimeSpan.FromSeconds(2), logger)
+    : Follower("the rating model", TimeSpan.FromSeconds(2), logger)
 {
     private volatile ServedRatings? _served;
 
-    /// <summary>Null until a first model was promoted.</summary>
+    /// <summary>The served model, or null until one has been promoted.</summary>
     public ServedRatings? Served => _served;
 
     protected override async Task FollowAsync(CancellationToken cancellation)
@@ -27,9 +27,9 @@ internal sealed partial class CurrentRatings(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Serving model of ratings {Version}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Serving rating model {Version}")]
     private partial void LogServing(int version);
 }
 
-/// <summary>A model of ratings with its version.</summary>
+/// <summary>A rating model with its version.</summary>
 internal sealed record ServedRatings(int Version, RatingModel Model);

@@ -3,8 +3,8 @@ using System.Text;
 namespace Ecom.Recommendation.Lists;
 
 /// <summary>
-/// Lists that are the same for everybody, or for everybody of a segment, as one binary value: version byte, then a
-/// count, then product ids and scores; of segments a count, then number, name and list of each.
+/// Encodes lists shared by all visitors or by a segment as one binary value: a version byte, a count, then product IDs
+/// and scores. For segments, the count is followed by each segment's number, name and list.
 /// </summary>
 internal static class ListCodec
 {
@@ -23,12 +23,12 @@ internal static class ListCodec
         }
     });
 
-    /// <returns>Empty for a missing value, or one of another version: it is written again within seconds.</returns>
+    /// <returns>An empty list if the value is missing or has another version. It is rewritten within seconds.</returns>
     public static IReadOnlyList<ListItem> Decode(byte[]? value) => ReaderOf(value) is { } reader
         ? ReadItems(reader)
         : [];
 
-    /// <returns>Null for a missing value, or one of another version.</returns>
+    /// <returns>Null if the value is missing or has another version.</returns>
     public static IReadOnlyList<SegmentItems>? DecodeSegments(byte[]? value)
     {
         if (ReaderOf(value) is not { } reader)
@@ -65,7 +65,7 @@ internal static class ListCodec
         }
     }
 
-    // Behind the version byte; nothing of a memory stream needs to be disposed of.
+    // Starts after the version byte. A memory stream does not need to be disposed.
     private static BinaryReader? ReaderOf(byte[]? value) => value is [Version, ..]
         ? new BinaryReader(new MemoryStream(value, 1, value.Length - 1), Encoding.UTF8)
         : null;

@@ -1,12 +1,12 @@
 namespace Ecom.Recommendation.Lists;
 
-/// <summary>One product of a list that is the same for everybody.</summary>
+/// <summary>A product in a list that all visitors share.</summary>
 /// <param name="ProductId">The product.</param>
-/// <param name="Score">What it is ranked by; comparable within one list only.</param>
+/// <param name="Score">The ranking score, comparable only within one list.</param>
 internal readonly record struct ListItem(string ProductId, float Score);
 
-/// <summary>A list that is the same for everybody of a segment.</summary>
-/// <param name="Number">Stands for the segment in <see cref="VisitorState"/>; never 0.</param>
-/// <param name="Name">The segment, as profiling names it.</param>
+/// <summary>A list that all visitors in a segment share.</summary>
+/// <param name="Number">Identifies the segment in <see cref="VisitorState"/>. It is never 0.</param>
+/// <param name="Name">The segment's name in the profiling service.</param>
 /// <param name="Items">Best first.</param>
 internal sealed record SegmentItems(byte Number, string Name, IReadOnlyList<ListItem> Items);

@@ -3,18 +3,19 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Lists;
 
-/// <summary>Makes a visitor's list by folding the history into a model: the same for a whole generation and after one
-/// click.</summary>
+/// <summary>
+/// Builds a visitor's list by folding the history into a model, both for a full generation and after a single event.
+/// </summary>
 /// <remarks>
-/// A product counts by the strongest interest shown in it, as the model learnt, else as it is set; how it fades with
-/// age is the model's own.
+/// A product is weighted by the strongest interest shown in it, using the model's learnt weights or else the configured
+/// ones. The model applies its own time decay.
 /// </remarks>
 internal sealed class ListMaker(IOptions<RecommendationOptions> options)
 {
-    // Some placements show again what was touched before: the best of it is enough.
+    // Some placements show products from the visitor's history again. The best few are enough.
     private const int MostTouched = 20;
 
-    /// <summary>The list as it is stored: without what was bought or hidden.</summary>
+    /// <summary>Returns the encoded list, without purchased or hidden products.</summary>
     public byte[] Make(VisitorHistory history, long ticket, ModelWithIds model)
     {
         (string Product, float Weight)[] weighed =

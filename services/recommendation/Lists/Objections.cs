@@ -18,7 +18,7 @@ internal sealed class Objections(ObjectionStore store, ILogger<Objections> logge
     private DateTime? _since;
     private volatile bool _isLoaded;
 
-    /// <summary>The visitor, or null if they object or objections could not be loaded yet.</summary>
+    /// <summary>Returns the visitor, or null if they object or the objections have not been loaded yet.</summary>
     public string? UnlessObjecting(string? visitor) =>
         visitor is not null && _isLoaded && !_hashes.ContainsKey(IdHash.Of(visitor)) ? visitor : null;
 

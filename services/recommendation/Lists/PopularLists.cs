@@ -4,8 +4,9 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Recommendation.Lists;
 
-/// <summary>What everybody, or everybody of a segment, can be shown, in memory: the last known lists serve while Redis
-/// is away.</summary>
+/// <summary>
+/// Caches the lists shared by all visitors or by a segment. The last known lists are served while Redis is unavailable.
+/// </summary>
 internal sealed class PopularLists(ListStore lists, Catalogue catalogue, ILogger<PopularLists> logger)
     : Follower("popular products", TimeSpan.FromSeconds(1), logger)
 {
@@ -14,10 +15,10 @@ internal sealed class PopularLists(ListStore lists, Catalogue catalogue, ILogger
     /// <summary>The most popular products, best first.</summary>
     public RankedProduct[] Popular { get; private set; } = [];
 
-    /// <summary>Products that are wanted more than usual, best first.</summary>
+    /// <summary>The products in higher demand than usual, best first.</summary>
     public RankedProduct[] Trending { get; private set; } = [];
 
-    /// <summary>What is popular in a segment; null if nothing is, and for 0.</summary>
+    /// <summary>Returns a segment's popular products, or null if there are none or the number is 0.</summary>
     public SegmentList? OfSegment(byte number) => _segments is var all && number < all.Length ? all[number] : null;
 
     protected override async Task FollowAsync(CancellationToken cancellation)
@@ -30,7 +31,9 @@ internal sealed class PopularLists(ListStore lists, Catalogue catalogue, ILogger
         }
     }
 
-    /// <summary>Serves lists from now on; an empty one is a lost one, then the last known ones stay.</summary>
+    /// <summary>
+    /// Replaces the served lists. An empty list means that it was lost, so the last known lists are retained.
+    /// </summary>
     public void TakeOver(IReadOnlyList<ListItem> popular, IReadOnlyList<ListItem> trending)
     {
         if (popular.Count > 0)
@@ -39,7 +42,7 @@ internal sealed class PopularLists(ListStore lists, Catalogue catalogue, ILogger
         }
     }
 
-    /// <summary>Serves lists of segments from now on.</summary>
+    /// <summary>Replaces the served segment lists.</summary>
     public void TakeOver(IReadOnlyList<SegmentItems> segments)
     {
         var all = new SegmentList?[byte.MaxValue + 1];
@@ -55,11 +58,11 @@ internal sealed class PopularLists(ListStore lists, Catalogue catalogue, ILogger
         [.. items.Select(item => new RankedProduct(catalogue.Intern(item.ProductId), item.Score))];
 }
 
-/// <summary>A product with the weight that it is ranked by.</summary>
+/// <summary>A product with its ranking score.</summary>
 internal readonly record struct RankedProduct(Product Product, float Score);
 
-/// <summary>What is popular in a segment.</summary>
-/// <param name="name">The segment, as profiling names it.</param>
+/// <summary>The popular products of a segment.</summary>
+/// <param name="name">The segment's name in the profiling service.</param>
 /// <param name="products">Best first.</param>
 internal sealed class SegmentList(string name, RankedProduct[] products)
 {

@@ -5,15 +5,13 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Lists;
 
-/// <summary>
-/// Marks the few most popular products, counted again each minute: diversity makes room for others.
-/// </summary>
+/// <summary>Marks the most popular products once a minute, so that diversification can make room for others.</summary>
 internal sealed class PopularProducts(
     PopularityStore popularity,
     Catalogue catalogue,
     IOptions<RecommendationOptions> options,
     ILogger<PopularProducts> logger)
-    : Follower("which products are popular", TimeSpan.FromMinutes(1), logger)
+    : Follower("product popularity", TimeSpan.FromMinutes(1), logger)
 {
     private const int MostProducts = 1_000_000;
 

@@ -5,11 +5,11 @@ using Ecom.Recommendation.Storage;
 namespace Ecom.Recommendation.Lists;
 
 /// <summary>
-/// A product in memory: one object for as long as the service runs, so that lists point to it and no request looks a
-/// name up. Its master data are replaced when they change.
+/// A product in memory. One instance exists for the lifetime of the process, so lists can reference it and requests
+/// need no lookup. Its master data is replaced when it changes.
 /// </summary>
 /// <param name="id">The shop's id.</param>
-/// <param name="number">Dense, from 0, in the order in which products became known to this process.</param>
+/// <param name="number">A dense index from 0, in the order in which this process first saw the products.</param>
 internal sealed class Product(string id, int number)
 {
     private volatile ProductFacts _facts = ProductFacts.Unknown(id);
@@ -20,7 +20,7 @@ internal sealed class Product(string id, int number)
 
     public int Number { get; } = number;
 
-    /// <summary>Stands for the id where ids would be too long.</summary>
+    /// <summary>Represents the ID where the full text would be too long.</summary>
     public ulong Hash { get; } = IdHash.Of(id);
 
     /// <summary>Whether it is one of the few most popular products.</summary>
@@ -30,14 +30,14 @@ internal sealed class Product(string id, int number)
         set => _isPopular = value;
     }
 
-    /// <summary>How many products are more popular; the largest number if nobody wanted it.</summary>
+    /// <summary>The number of products that are more popular, or the maximum integer if there was no demand.</summary>
     public int Rank
     {
         get => _rank;
         set => _rank = value;
     }
 
-    /// <summary>What is known now; take it once for a decision.</summary>
+    /// <summary>The current master data. Read it once per decision, because it can be replaced at any time.</summary>
     public ProductFacts Facts
     {
         get => _facts;
@@ -45,10 +45,10 @@ internal sealed class Product(string id, int number)
     }
 }
 
-/// <summary>Master data of a product, with what each answer needs of them made in advance.</summary>
+/// <summary>A product's master data, with the values that responses need precomputed.</summary>
 internal sealed class ProductFacts
 {
-    // Bands of a third of an octave: what costs about the same.
+    // Price bands are a third of an octave wide, so products in a band cost about the same.
     private const double BandsPerOctave = 3;
 
     private readonly long _from;
@@ -69,7 +69,7 @@ internal sealed class ProductFacts
         SpokenName = Encoding.UTF8.GetBytes(master?.Name ?? id);
     }
 
-    /// <summary>From the catalogue; null if the shop never sent the product.</summary>
+    /// <summary>The catalogue entry, or null if the shop never sent the product.</summary>
     public CatalogueProduct? Master { get; }
 
     /// <summary>Whether the shop has a catalogue and this product is not in it.</summary>
@@ -78,13 +78,15 @@ internal sealed class ProductFacts
     /// <summary>Whether it may be shown. In a shop without a catalogue, every product may.</summary>
     public bool CanBeSold { get; }
 
-    /// <summary>Whether it may be shown at an instant: not before or after the days on which it is sold.</summary>
+    /// <summary>
+    /// Returns whether the product can be shown at the given time, considering its availability dates.
+    /// </summary>
     public bool CanBeSoldAt(DateTimeOffset now) => CanBeSold && now.UtcTicks >= _from && now.UtcTicks < _until;
 
-    /// <summary>Stands for the brand; 0 if unknown.</summary>
+    /// <summary>A hash of the brand, or 0 if it is unknown.</summary>
     public int Brand { get; }
 
-    /// <summary>Stands for the category; 0 if unknown.</summary>
+    /// <summary>A hash of the category, or 0 if it is unknown.</summary>
     public int Category { get; }
 
     /// <summary>Equal for products that cost about the same; -1 if unknown.</summary>
@@ -92,10 +94,10 @@ internal sealed class ProductFacts
 
     public JsonEncodedText JsonId { get; }
 
-    /// <summary>Null if the catalogue does not know it.</summary>
+    /// <summary>The JSON-encoded name, or null if the catalogue has none.</summary>
     public JsonEncodedText? JsonName { get; }
 
-    /// <summary>The name, else the id, in UTF-8.</summary>
+    /// <summary>The name in UTF-8, or the ID if there is no name.</summary>
     public byte[] SpokenName { get; }
 
     public static ProductFacts Unknown(string id) => new(id, null);
@@ -104,7 +106,9 @@ internal sealed class ProductFacts
 
     public static ProductFacts Of(CatalogueProduct master) => new(master.ProductId, master);
 
-    /// <summary>How alike two products are, 0 to 1: category counts most, then brand, then price.</summary>
+    /// <summary>
+    /// Returns the similarity of two products from 0 to 1. Category has the most weight, then brand, then price.
+    /// </summary>
     public float SimilarityTo(ProductFacts other) =>
         (Category != 0 && Category == other.Category ? 0.5f : 0)
         + (Brand != 0 && Brand == other.Brand ? 0.3f : 0)

@@ -1,8 +1,8 @@
 namespace Ecom.Recommendation.Lists;
 
 /// <summary>
-/// What visitors were shown in the last hour, in this replica's memory: some thousand visitors, the last products of
-/// each. Approximate on purpose: it moves products down, it never decides what may be shown.
+/// Tracks the last products shown to several thousand visitors in the past hour, in this replica's memory. It is
+/// deliberately approximate, because it only demotes products and never excludes them.
 /// </summary>
 internal sealed class RecentlyShown(TimeProvider clock)
 {
@@ -12,7 +12,7 @@ internal sealed class RecentlyShown(TimeProvider clock)
 
     private readonly Entry?[] _entries = new Entry?[Visitors];
 
-    /// <summary>How lately a product was shown: 1 just now, falling to 0 within the hour.</summary>
+    /// <summary>Returns how recently a product was shown: 1 for just now, falling to 0 after an hour.</summary>
     public float Of(string visitor, Product product)
     {
         if (EntryOf(visitor) is not { } entry || entry.Visitor != visitor)
@@ -26,7 +26,7 @@ internal sealed class RecentlyShown(TimeProvider clock)
             : (float)Math.Max(0, 1 - (clock.GetElapsedTime(entry.Times[at]) / _memory));
     }
 
-    /// <summary>Notes what an answer showed.</summary>
+    /// <summary>Records the products that a response showed.</summary>
     public void Add(string visitor, ReadOnlySpan<Product> shown)
     {
         var entry = EntryOf(visitor);
@@ -46,8 +46,8 @@ internal sealed class RecentlyShown(TimeProvider clock)
 
     private static int PlaceOf(string visitor) => (int)(IdHash.Of(visitor) % Visitors);
 
-    // Requests read and write it without a lock: one that comes between may take a product for shown a little earlier
-    // or later than it was. A copy for each answer would outlive it, which is what collections of garbage cost by.
+    // Accessed without a lock, so a concurrent request may see a slightly wrong time for a product. Copying the entry
+    // for each response would create long-lived objects, which make garbage collection expensive.
     private sealed class Entry(string visitor)
     {
         private int _next;

@@ -5,19 +5,18 @@ using Ecom.ServiceDefaults.Jobs;
 
 namespace Ecom.Recommendation.Lists;
 
-/// <summary>What is bought together with each product, with the counts, in memory of each replica.</summary>
+/// <summary>Caches the co-purchased products of each product, with their counts, in each replica.</summary>
 internal sealed class TogetherLists(BasketStore baskets, Catalogue catalogue, ILogger<TogetherLists> logger)
-    : Follower("what is bought together", TimeSpan.FromSeconds(2), logger)
+    : Follower("co-purchase lists", TimeSpan.FromSeconds(2), logger)
 {
     private volatile FrozenDictionary<string, BoughtTogether[]> _lists =
         FrozenDictionary<string, BoughtTogether[]>.Empty;
 
     private long _newestBasket;
 
-    /// <summary>Products bought together with a product, best first; empty if none are.</summary>
+    /// <summary>Returns the products bought together with a product, best first.</summary>
     public BoughtTogether[] Of(string productId) => _lists.GetValueOrDefault(productId, []);
 
-    /// <summary>The product with an id.</summary>
     public Product ProductOf(string productId) => catalogue.Intern(productId);
 
     protected override async Task FollowAsync(CancellationToken cancellation)
@@ -49,6 +48,6 @@ internal sealed class TogetherLists(BasketStore baskets, Catalogue catalogue, IL
 /// <summary>A product that is bought together with another.</summary>
 /// <param name="Product">The product.</param>
 /// <param name="Score">Comparable between the lists of all products.</param>
-/// <param name="Together">Baskets with both.</param>
-/// <param name="Of">Baskets with the other product.</param>
+/// <param name="Together">The number of baskets with both products.</param>
+/// <param name="Of">The number of baskets with the other product.</param>
 internal readonly record struct BoughtTogether(Product Product, float Score, int Together, int Of);

@@ -1,6 +1,6 @@
 namespace Ecom.Recommendation.Lists;
 
-/// <summary>Names a visitor in tables and keys: a known customer, or a browser.</summary>
+/// <summary>Creates the keys that identify a visitor (a known customer or a browser) in tables and in Redis.</summary>
 internal static class Visitor
 {
     public const string CustomerPrefix = "c:";
@@ -11,14 +11,16 @@ internal static class Visitor
 
     public static bool IsCustomer(string visitor) => visitor.StartsWith(CustomerPrefix, StringComparison.Ordinal);
 
-    /// <summary>The ids of those who are customers, and of those who are browsers.</summary>
+    /// <summary>Splits visitor keys into customer IDs and browser IDs.</summary>
     public static (string[] Customers, string[] Browsers) IdsOf(IReadOnlyCollection<string> visitors)
     {
         var ids = visitors.ToLookup(IsCustomer, visitor => visitor[CustomerPrefix.Length..]);
         return ([.. ids[true]], [.. ids[false]]);
     }
 
-    /// <summary>The customer if known, else the browser; null if neither is stated.</summary>
+    /// <summary>
+    /// Returns the customer's key if provided, otherwise the browser's, or null if neither is provided.
+    /// </summary>
     public static string? Of(string? customerId, string? anonymousId) =>
         customerId is not null ? Customer(customerId)
         : anonymousId is not null ? Anonymous(anonymousId)

@@ -5,12 +5,13 @@ using Ecom.Recommendation.Storage;
 namespace Ecom.Recommendation.Lists;
 
 /// <summary>
-/// What a visitor bought, hid, has in the cart and otherwise touched, and the segment, as one binary value that is read
-/// in place: hashes of ids, 8 bytes per product, sorted.
+/// A visitor's purchases, hidden products, cart, other interactions and segment as one binary value that is read in
+/// place. Products are sorted ID hashes of 8 bytes each.
 /// </summary>
 /// <remarks>
-/// Version byte, ticket (8), numbers of bought, hidden and carried products (2 each), segment (1), their hashes; all
-/// that follows are touched products, with the interest in the lowest two bits of the hash.
+/// The layout is a version byte, the sequence number (8), the counts of purchased, hidden and cart products (2 each),
+/// the segment (1) and their hashes. The remaining hashes are other interactions, with the interest in the lowest two
+/// bits.
 /// </remarks>
 internal readonly ref struct VisitorState
 {
@@ -23,7 +24,9 @@ internal readonly ref struct VisitorState
     private readonly ReadOnlySpan<ulong> _carried;
     private readonly ReadOnlySpan<ulong> _touched;
 
-    /// <param name="value">What <see cref="Encode"/> made; a missing or foreign value is an empty state.</param>
+    /// <param name="value">
+    /// The output of <see cref="Encode"/>. A missing or unrecognised value is an empty state.
+    /// </param>
     public VisitorState(ReadOnlySpan<byte> value)
     {
         if (value.Length < HeadLength || value[0] != Version)
@@ -51,7 +54,9 @@ internal readonly ref struct VisitorState
 
     public bool IsKnown { get; }
 
-    /// <summary>Tells what the state was made from: see <see cref="Storage.VisitorStore"/>.</summary>
+    /// <summary>
+    /// The sequence number of the data that the state was built from. See <see cref="Storage.VisitorStore"/>.
+    /// </summary>
     public long Ticket { get; }
 
     /// <summary>Number of the segment that the visitor is in; 0 if unknown.</summary>
@@ -68,7 +73,7 @@ internal readonly ref struct VisitorState
     public bool HasInCart(Product product) => Has(_carried, product);
 
     /// <summary>
-    /// The strongest interest that the visitor showed in a product; null for none, or if it is forgotten.
+    /// Returns the strongest interest that the visitor showed in a product, or null if none is stored.
     /// </summary>
     public Interest? InterestIn(Product product)
     {
@@ -86,14 +91,17 @@ internal readonly ref struct VisitorState
     }
 
     /// <summary>
-    /// At most 65,535 products of each kind, and 255 segments; what is beyond is not kept.
+    /// Encodes a state with at most 65,535 products of each kind and a segment number up to 255. Anything beyond that
+    /// is dropped.
     /// </summary>
     /// <param name="ticket">See <see cref="Ticket"/>.</param>
-    /// <param name="bought">What was bought.</param>
-    /// <param name="hidden">What the visitor does not want to see.</param>
-    /// <param name="carried">What is in the cart.</param>
+    /// <param name="bought">The purchased products.</param>
+    /// <param name="hidden">The products that the visitor has hidden.</param>
+    /// <param name="carried">The products in the cart.</param>
     /// <param name="segment">See <see cref="Segment"/>.</param>
-    /// <param name="touched">What was touched but not bought, with the interest shown.</param>
+    /// <param name="touched">
+    /// The products that the visitor interacted with but did not buy, with the interest shown.
+    /// </param>
     public static byte[] Encode(
         long ticket,
         IEnumerable<string> bought,

@@ -3,7 +3,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Recommendation.Outcomes;
 
 /// <summary>
-/// Which answers are kept with all their candidates: the first ones of each second, so that the cost is bounded.
+/// Selects the responses that are stored with all their candidates. Only the first few of each second are, to limit the
+/// cost.
 /// </summary>
 internal sealed class AnswerSampling(IOptions<RecommendationOptions> options, TimeProvider clock)
 {

@@ -1,9 +1,9 @@
 namespace Ecom.Recommendation.Outcomes;
 
-/// <summary>Hours of event time (UTC), which numbers are kept by.</summary>
+/// <summary>Hourly buckets of event time (UTC) for metrics.</summary>
 internal static class Hours
 {
-    /// <summary>The beginning of the hour that a time lies in.</summary>
+    /// <summary>Returns the start of the hour that contains a time.</summary>
     public static DateTimeOffset Of(DateTimeOffset time) =>
         new(time.UtcTicks - (time.UtcTicks % TimeSpan.TicksPerHour), TimeSpan.Zero);
 }

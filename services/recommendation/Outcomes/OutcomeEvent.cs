@@ -3,20 +3,22 @@ using Ecom.Contracts.Orders;
 
 namespace Ecom.Recommendation.Outcomes;
 
-/// <summary>Something a visitor did that may be an outcome of an answer.</summary>
+/// <summary>A visitor action that may be an outcome of a response.</summary>
 internal sealed record OutcomeEvent
 {
     public required Guid EventId { get; init; }
 
     public required string ProductId { get; init; }
 
-    /// <summary>click, cart, buy, or cancel, which takes a buy back.</summary>
+    /// <summary>The kind: click, cart, buy, or cancel, which reverses a buy.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>The answer that led here; null: the visitor's last reaction to the product tells.</summary>
+    /// <summary>
+    /// The response that led to the action. If null, the visitor's last reaction to the product determines it.
+    /// </summary>
     public string? AnswerId { get; init; }
 
-    /// <summary>The order of a buy.</summary>
+    /// <summary>The order ID of a purchase.</summary>
     public string? OrderId { get; init; }
 
     public string? CustomerId { get; init; }
@@ -28,7 +30,9 @@ internal sealed record OutcomeEvent
 
     public required DateTimeOffset OccurredAt { get; init; }
 
-    /// <summary>Clicks on an answer's products and all carts. Imported history and robots are none.</summary>
+    /// <summary>
+    /// Returns the clicks on recommended products and all cart additions, excluding imported history and bots.
+    /// </summary>
     public static IReadOnlyList<OutcomeEvent> Of(InteractionsRecorded message) =>
         [.. message.Interactions
             .Where(item => !item.Backfill && !item.Source.IsBot && item.ProductId is not null)
@@ -45,7 +49,7 @@ internal sealed record OutcomeEvent
                 OccurredAt = found.Item.OccurredAt,
             })];
 
-    /// <summary>Each line of an order.</summary>
+    /// <summary>Returns one event for each order line.</summary>
     public static IReadOnlyList<OutcomeEvent> Of(OrderPlaced order) =>
         order.Backfill || order.Source.IsBot
             ? []
@@ -61,7 +65,7 @@ internal sealed record OutcomeEvent
                 OccurredAt = order.PlacedAt,
             })];
 
-    // A storefront may tell the click, or only the page that it led to: per answer and product they count once.
+    // A storefront may report the click or only the resulting page view. They count once per response and product.
     private static string? KindOf(Interaction item) => item.Kind switch
     {
         InteractionKind.ProductAdded => "cart",

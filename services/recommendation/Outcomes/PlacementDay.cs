@@ -1,29 +1,32 @@
 namespace Ecom.Recommendation.Outcomes;
 
-/// <summary>Outcomes of a day's answers of one slice; outcomes count for the day of their answer.</summary>
+/// <summary>
+/// The outcomes of one day's responses for a placement, model version and arm. An outcome counts for the day of its
+/// response.
+/// </summary>
 internal sealed record PlacementDay
 {
-    /// <summary>Day in UTC.</summary>
+    /// <summary>The day in UTC.</summary>
     public required string Day { get; init; }
 
     public required string Placement { get; init; }
 
-    /// <summary>0 when no list of a model is in the answers.</summary>
+    /// <summary>The model version, or 0 if the responses contain no list from a model.</summary>
     public required int ModelVersion { get; init; }
 
-    /// <summary>Number of the experiment; 0 outside experiments.</summary>
+    /// <summary>The number of the experiment, or 0 outside experiments.</summary>
     public required int Experiment { get; init; }
 
-    /// <summary>Index of the arm; 0 outside experiments.</summary>
+    /// <summary>The index of the arm, or 0 outside experiments.</summary>
     public required int Arm { get; init; }
 
     /// <summary>The number of recommendation responses served.</summary>
     public required long Answers { get; init; }
 
-    /// <summary>Products shown, each answer's counted.</summary>
+    /// <summary>The number of products shown, summed over all responses.</summary>
     public required long Impressions { get; init; }
 
-    /// <summary>Answers without any product.</summary>
+    /// <summary>The number of responses without any product.</summary>
     public required long Empty { get; init; }
 
     /// <summary>The number of degraded responses.</summary>
@@ -32,25 +35,25 @@ internal sealed record PlacementDay
     /// <summary>Answers that took longer than <c>Recommendation:SlowResponseThreshold</c>.</summary>
     public required long Slow { get; init; }
 
-    /// <summary>Products of an answer that were clicked.</summary>
+    /// <summary>The number of recommended products that were clicked.</summary>
     public required long Clicks { get; init; }
 
     /// <summary>The number of recommended products that were added to a cart.</summary>
     public required long Carts { get; init; }
 
-    /// <summary>Order lines attributed.</summary>
+    /// <summary>The number of attributed order lines.</summary>
     public required long Orders { get; init; }
 
-    /// <summary>Their value in minor units of the base currency.</summary>
+    /// <summary>The value of the attributed order lines, in minor units of the base currency.</summary>
     public required long Revenue { get; init; }
 
-    /// <summary>Different products shown.</summary>
+    /// <summary>The number of distinct products shown.</summary>
     public required long ProductsShown { get; init; }
 
-    /// <summary>Products that the shop sells now.</summary>
+    /// <summary>The number of products that the shop currently sells.</summary>
     public required long Catalogue { get; init; }
 
-    /// <summary>Clicks by product shown.</summary>
+    /// <summary>The clicks per impression.</summary>
     public double ClickRate => Share(Clicks, Impressions);
 
     /// <summary>Additions to a cart per product shown.</summary>
@@ -59,7 +62,7 @@ internal sealed record PlacementDay
     /// <summary>Attributed order lines per product shown.</summary>
     public double BuyRate => Share(Orders, Impressions);
 
-    /// <summary>Different products shown, as a share of the catalogue.</summary>
+    /// <summary>The distinct products shown, as a share of the catalogue.</summary>
     public double Coverage => Math.Min(1, Share(ProductsShown, Catalogue));
 
     private static double Share(long part, long whole) => whole == 0 ? 0 : (double)part / whole;

@@ -3,29 +3,29 @@ using Ecom.Recommendation.Lists;
 
 namespace Ecom.Recommendation.Outcomes;
 
-/// <summary>An answer that was given, with what is counted of it.</summary>
+/// <summary>A served response with the data that its metrics need.</summary>
 internal sealed record ServedAnswer
 {
-    /// <summary>What is announced.</summary>
+    /// <summary>The message to publish.</summary>
     public required ServedRecommendation Message { get; init; }
 
     public required AnswerId Id { get; init; }
 
-    /// <summary>Browser it was for; null if it is not named.</summary>
+    /// <summary>The browser ID, or null if none was provided.</summary>
     public required string? AnonymousId { get; init; }
 
     public required bool Degraded { get; init; }
 
-    /// <summary>How long the answer took inside the service.</summary>
+    /// <summary>The latency inside the service.</summary>
     public required TimeSpan Elapsed { get; init; }
 
-    /// <summary>All candidates as they were ranked before rules; null for an answer that is not sampled.</summary>
+    /// <summary>All candidates in their order before rules, or null if the response is not sampled.</summary>
     public IReadOnlyList<string>? Candidates { get; init; }
 
     /// <summary>Name of the list that each candidate came from.</summary>
     public IReadOnlyList<string> Sources { get; init; } = [];
 
-    /// <summary>Customer and browser, as <see cref="Visitor"/> names them.</summary>
+    /// <summary>The <see cref="Visitor"/> keys of the customer and the browser.</summary>
     public IEnumerable<string> Visitors
     {
         get

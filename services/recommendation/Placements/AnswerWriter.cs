@@ -7,7 +7,7 @@ using Ecom.Recommendation.Lists;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>Writes answers straight from the candidates, with no objects in between.</summary>
+/// <summary>Writes responses directly from the candidates, without intermediate objects.</summary>
 internal static class AnswerWriter
 {
     private const int LongestNumbers = 64;
@@ -18,11 +18,11 @@ internal static class AnswerWriter
     [ThreadStatic]
     private static ArrayBufferWriter<byte>? _buffer;
 
-    /// <summary>The answer as <see cref="RecommendationAnswer"/> describes it.</summary>
-    /// <param name="answer">What is answered.</param>
+    /// <summary>Writes the response in the shape of <see cref="RecommendationAnswer"/>.</summary>
+    /// <param name="answer">The fields other than the products.</param>
     /// <param name="candidates">The candidates.</param>
-    /// <param name="places">Places of the chosen among the candidates.</param>
-    /// <param name="state">What the visitor bought, for the reasons.</param>
+    /// <param name="places">The indexes of the selected candidates.</param>
+    /// <param name="state">The visitor's state, used for the reasons.</param>
     public static Utf8Answer Write(
         in AnswerHead answer, ReadOnlySpan<Candidate> candidates, ReadOnlySpan<int> places, VisitorState state)
     {
@@ -175,7 +175,7 @@ internal static class AnswerWriter
     }
 }
 
-/// <summary>An answer without its products.</summary>
+/// <summary>The fields of a response other than its products.</summary>
 internal readonly ref struct AnswerHead
 {
     public string Id { get; init; }
@@ -195,16 +195,16 @@ internal readonly ref struct AnswerHead
 
     public required double ModelAgeSeconds { get; init; }
 
-    /// <summary>Empty if nothing is amiss.</summary>
+    /// <summary>The reason why the response is degraded, or empty if it is not.</summary>
     public required ReadOnlySpan<byte> DegradedBecause { get; init; }
 
-    /// <summary>What became of the filter; empty without one.</summary>
+    /// <summary>The outcome of the filter, or empty if there is no filter.</summary>
     public required ReadOnlySpan<byte> Filtered { get; init; }
 
     public required int Fitting { get; init; }
 
     public required PageCursor? Cursor { get; init; }
 
-    /// <summary>Parts of the question that changed nothing; null or empty without any.</summary>
+    /// <summary>The parts of the request that had no effect. It is null or empty if there are none.</summary>
     public IReadOnlyList<string>? Ignored { get; init; }
 }

@@ -2,15 +2,15 @@ using Ecom.Recommendation.Lists;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>A product that may be shown, with what speaks for it.</summary>
+/// <summary>A product that can be shown, with its ranking signals.</summary>
 internal struct Candidate
 {
     public Product Product;
 
-    /// <summary>Master data as they were when the request came.</summary>
+    /// <summary>The master data at the time of the request.</summary>
     public ProductFacts Facts;
 
-    /// <summary>The product of the history or cart that it is there for; null if none.</summary>
+    /// <summary>The product in the history or cart that is the reason for this candidate, or null.</summary>
     public Product? Because;
 
     /// <summary>Baskets with both the product and <see cref="Because"/>; 0 where none were counted.</summary>
@@ -19,12 +19,12 @@ internal struct Candidate
     /// <summary>Baskets with <see cref="Because"/>.</summary>
     public int Of;
 
-    /// <summary>As the list tells; comparable within one list only.</summary>
+    /// <summary>The score from the source list, comparable only within that list.</summary>
     public float Score;
 
     /// <summary>
-    /// What candidates are ranked by, higher first: a whole number for each list, earlier lists higher, plus the place
-    /// within the list as a share of one.
+    /// The ranking key, highest first: an integer for the list (earlier lists are higher) plus a fraction for the
+    /// position in it.
     /// </summary>
     public float Relevance;
 
@@ -36,25 +36,27 @@ internal struct Candidate
     /// <summary>Whether it is one of the few most popular products.</summary>
     public bool IsPopular;
 
-    /// <summary>Whether it is ranked already.</summary>
+    /// <summary>Whether it has already been ranked.</summary>
     public bool IsTaken;
 
-    /// <summary>The greatest of the scores that <see cref="Score"/> is the sum of, where it is one.</summary>
+    /// <summary>The largest term of <see cref="Score"/>, if that is a sum.</summary>
     public float Strongest;
 
-    /// <summary>Likeness to the most similar product that is ranked before it, 0 to 1.</summary>
+    /// <summary>The similarity to the closest product ranked before it, from 0 to 1.</summary>
     public float Likeness;
 
-    /// <summary>How recently the visitor was shown it, 0 (not as far as known) to 1.</summary>
+    /// <summary>How recently it was shown to the visitor, from 0 (not known to have been shown) to 1.</summary>
     public float Shown;
 
-    /// <summary>Probability with which it stands at its position; once it is in the answer.</summary>
+    /// <summary>
+    /// The probability that it appears at its position. It is set once the candidate is in the response.
+    /// </summary>
     public double Propensity;
 }
 
 /// <summary>
-/// The candidates of one request, each product once, in the order in which lists gave them. One for a thread, used
-/// again and again: nothing is allocated for a request.
+/// The distinct candidates of one request, in retrieval order. Each thread reuses one instance, so a request allocates
+/// nothing.
 /// </summary>
 internal sealed class Candidates
 {
@@ -70,8 +72,8 @@ internal sealed class Candidates
 
     public Span<Candidate> Items => _items.AsSpan(0, Count);
 
-    /// <summary>The thread's candidates, empty.</summary>
-    /// <param name="products">Numbers of products are below it.</param>
+    /// <summary>Returns the current thread's instance, cleared.</summary>
+    /// <param name="products">The exclusive upper bound of product numbers.</param>
     public static Candidates Begin(int products)
     {
         var candidates = _ofThread ??= new Candidates();
@@ -86,13 +88,13 @@ internal sealed class Candidates
         return candidates;
     }
 
-    /// <summary>Whether the product was given or passed over in this request.</summary>
+    /// <summary>Returns whether the product was added or skipped in this request.</summary>
     public bool IsKnown(Product product) => product.Number < _stamps.Length && _stamps[product.Number] == _stamp;
 
-    /// <summary>Where a product lies in <see cref="Items"/>; -1 if it is not there.</summary>
+    /// <summary>Returns the index of a product in <see cref="Items"/>, or -1 if it is not there.</summary>
     public int PlaceOf(Product product) => IsKnown(product) ? _places[product.Number] : -1;
 
-    /// <summary>Notes that a product is not to be looked at again.</summary>
+    /// <summary>Marks a product so that it is not considered again.</summary>
     public void PassOver(Product product) => Mark(product, -1);
 
     /// <summary>Adds a product that is not known yet.</summary>

@@ -4,74 +4,75 @@ using Ecom.Recommendation.Rules;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>What each stage of an answer says of one product.</summary>
+/// <summary>Explains how each stage of a recommendation treated one product.</summary>
 internal sealed record Explanation
 {
     public required string ProductId { get; init; }
 
     public required string Placement { get; init; }
 
-    /// <summary>Experiment that the visitor takes part in; null if none.</summary>
+    /// <summary>The experiment that the visitor takes part in, or null.</summary>
     public string? Experiment { get; init; }
 
-    /// <summary>Arm whose settings hold; null outside experiments.</summary>
+    /// <summary>The arm whose settings apply, or null outside experiments.</summary>
     public string? Arm { get; init; }
 
-    /// <summary>Segment that the visitor is in; null if unknown, or if nothing is popular in it.</summary>
+    /// <summary>The visitor's segment, or null if it is unknown or has no popular products.</summary>
     public string? Segment { get; init; }
 
-    /// <summary>Position in the answer, from 1; null if it is not shown.</summary>
+    /// <summary>The position in the response, starting at 1, or null if the product is not shown.</summary>
     public int? Position { get; init; }
 
     /// <summary>
-    /// Why it is not shown: an exclusion (see <see cref="Exclusion"/>), not_listed (no list of the placement holds it),
-    /// not_reached (enough others came before), rule (one excludes it) or outranked; null if it is shown.
+    /// Why the product is not shown: an exclusion (see <see cref="Exclusion"/>), not_listed (none of the placement's
+    /// lists contains it), not_reached (enough other candidates came first), rule (a rule excludes it) or outranked. It
+    /// is null if the product is shown.
     /// </summary>
     public string? NotShownBecause { get; init; }
 
-    /// <summary>Lists of the placement that hold it, in the order in which they fill the answer.</summary>
+    /// <summary>The placement's lists that contain the product, in the order in which they fill the response.</summary>
     public required IReadOnlyList<HoldingList> Lists { get; init; }
 
     /// <summary>
-    /// What keeps it out whatever its lists say: not_sold, anchor, bought, hidden, in_cart, asked_out, shown_before;
-    /// filtered, which a filter that is relaxed lets in again; seen, which comes in where nothing else is left; null if
-    /// nothing does.
+    /// Why the product is excluded regardless of its lists: not_sold, anchor, bought, hidden, in_cart, asked_out,
+    /// shown_before, filtered (allowed again if the filter is relaxed) or seen (allowed again if nothing else is left).
+    /// It is null if the product is not excluded.
     /// </summary>
     public string? Exclusion { get; init; }
 
-    /// <summary>How it was ranked; null if it was not a candidate.</summary>
+    /// <summary>How the product was ranked, or null if it was not a candidate.</summary>
     public ExplainedRank? Ranking { get; init; }
 
-    /// <summary>Rules that hold for it, highest priority first.</summary>
+    /// <summary>The rules that apply to the product, highest priority first.</summary>
     public required IReadOnlyList<RuleVerdict> Rules { get; init; }
 
-    /// <summary>The model served; null before a first one.</summary>
+    /// <summary>The version of the served model, or null if there is none yet.</summary>
     public int? ModelVersion { get; init; }
 
-    /// <summary>Parts of the question that change nothing.</summary>
+    /// <summary>The parts of the request that had no effect.</summary>
     public required IReadOnlyList<string> Ignored { get; init; }
 
-    /// <summary>Whether Redis is down, so that only what is remembered of the visitor counts.</summary>
+    /// <summary>Whether Redis is unavailable, so that only cached visitor data is used.</summary>
     public required bool Degraded { get; init; }
 }
 
-/// <summary>A list that holds the product.</summary>
+/// <summary>A list that contains the product.</summary>
 internal sealed record HoldingList
 {
     public required string List { get; init; }
 
-    /// <summary>Place in the list, from 1.</summary>
+    /// <summary>The position in the list, starting at 1.</summary>
     public required int Rank { get; init; }
 
-    /// <summary>Products of the list.</summary>
+    /// <summary>The number of products in the list.</summary>
     public required int Length { get; init; }
 
-    /// <summary>Comparable within the list only; null where the list has none.</summary>
+    /// <summary>The score, comparable only within the list, or null if the list has no scores.</summary>
     public float? Score { get; init; }
 
     public required Reason Reason { get; init; }
 
-    /// <summary>What the list says, with the reason that the answer would give.</summary>
+    /// <summary>Creates the entry for a list, with the reason that the response would give.</summary>
     public static HoldingList Of(
         Product product,
         ListSource source,
@@ -106,34 +107,35 @@ internal sealed record HoldingList
     }
 }
 
-/// <summary>What a candidate was ranked by.</summary>
+/// <summary>The values that a candidate was ranked by.</summary>
 internal sealed record ExplainedRank
 {
-    /// <summary>The list that made it a candidate.</summary>
+    /// <summary>The list that the candidate came from.</summary>
     public required string List { get; init; }
 
-    /// <summary>Candidates that there were.</summary>
+    /// <summary>The total number of candidates.</summary>
     public required int Candidates { get; init; }
 
-    /// <summary>
-    /// A whole number for the list, earlier lists higher, plus the place within it as a share of one.
-    /// </summary>
+    /// <summary>An integer for the list (earlier lists are higher) plus a fraction for the position in it.</summary>
     public required float Relevance { get; init; }
 
     /// <summary>
-    /// Whether it is one of the few products that most people want: with diversity, each such product moves the next
-    /// ones down.
+    /// Whether it is one of the most popular products. With diversity, each such product demotes the following ones.
     /// </summary>
     public required bool IsPopular { get; init; }
 
     /// <summary>
-    /// Likeness to the most similar product before it, 0 to 1; with diversity, it moves the product down.
+    /// The similarity to the closest product ranked before it, from 0 to 1. With diversity, it demotes the product.
     /// </summary>
     public required float Likeness { get; init; }
 
-    /// <summary>How lately the visitor was shown it, 0 to 1; with rotation, it moves the product down.</summary>
+    /// <summary>
+    /// How recently the product was shown to the visitor, from 0 to 1. With rotation, it demotes the product.
+    /// </summary>
     public required float ShownLately { get; init; }
 
-    /// <summary>Position before rules, from 1; null if it is further back than rules look.</summary>
+    /// <summary>
+    /// The position before rules were applied, starting at 1, or null if it is beyond the range that rules consider.
+    /// </summary>
     public int? BeforeRules { get; init; }
 }

@@ -4,7 +4,8 @@ using Ecom.Recommendation.Storage;
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>
-/// Takes candidates from a placement's lists, in their order, and passes over what may not be shown. In memory only.
+/// Retrieves candidates from a placement's lists in order, skipping products that cannot be shown. It works in memory
+/// only.
 /// </summary>
 internal readonly ref struct Gathering
 {
@@ -15,11 +16,11 @@ internal readonly ref struct Gathering
     private readonly VisitorState _state;
     private readonly bool _leaveOutBought;
 
-    /// <param name="request">What is asked.</param>
-    /// <param name="model">What is served; null before a first model.</param>
-    /// <param name="values">What Redis holds about the visitor.</param>
-    /// <param name="candidates">Filled.</param>
-    /// <param name="leaveOutBought">Whether what was bought may not be shown.</param>
+    /// <param name="request">The request.</param>
+    /// <param name="model">The served model, or null if there is none yet.</param>
+    /// <param name="values">The visitor's values from Redis.</param>
+    /// <param name="candidates">The collection that receives the candidates.</param>
+    /// <param name="leaveOutBought">Whether to exclude purchased products.</param>
     public Gathering(
         RecommendationRequest request,
         ServedModel? model,
@@ -32,7 +33,7 @@ internal readonly ref struct Gathering
         _candidates = candidates;
         _leaveOutBought = leaveOutBought;
 
-        // Positions in a list of another generation name other products.
+        // Positions in a list from another generation refer to different products.
         _list = model is not null && values.Generation == model.Generation.Number
             ? new CompactList(values.List)
             : default;
@@ -44,25 +45,25 @@ internal readonly ref struct Gathering
 
     public VisitorState State => _state;
 
-    /// <summary>When the answer is given: what is not sold on that day is passed over.</summary>
+    /// <summary>The time of the response. Products that are not on sale at that time are skipped.</summary>
     public DateTimeOffset Now { get; init; }
 
-    /// <summary>Whether what the visitor looked at is passed over.</summary>
+    /// <summary>Whether to skip products that the visitor has viewed.</summary>
     public bool LeaveOutSeen { get; init; }
 
-    /// <summary>What is bought together; null gives nothing.</summary>
+    /// <summary>The co-purchase lists. Null yields no candidates.</summary>
     public TogetherLists? Together { get; init; }
 
-    /// <summary>What is like products that the model knows nothing of; null gives nothing.</summary>
+    /// <summary>The attribute-based lists for products unknown to the model. Null yields no candidates.</summary>
     public AlikeLists? Alike { get; init; }
 
-    /// <summary>What is popular in the visitor's segment; null gives nothing.</summary>
+    /// <summary>The popular products of the visitor's segment. Null yields no candidates.</summary>
     public SegmentList? Segment { get; init; }
 
-    /// <summary>Takes from the placement's lists until there are enough.</summary>
-    /// <param name="popular">What everybody can be shown.</param>
-    /// <param name="enough">Candidates after which no further list is opened.</param>
-    /// <param name="filter">Null lets everything through.</param>
+    /// <summary>Adds candidates from the placement's lists until there are enough.</summary>
+    /// <param name="popular">The lists shared by all visitors.</param>
+    /// <param name="enough">The number of candidates after which no further list is read.</param>
+    /// <param name="filter">The filter, or null to accept all products.</param>
     public void FromLists(PopularLists popular, int enough, ProductFilter? filter)
     {
         var chain = _request.Placement.Chain;
@@ -96,7 +97,7 @@ internal readonly ref struct Gathering
         }
     }
 
-    /// <summary>Takes any product on sale, in the order of ids.</summary>
+    /// <summary>Adds any products that are on sale, in ID order.</summary>
     public void FromShelf(Product[] shelf, int enough, ProductFilter? filter)
     {
         for (var at = 0; at < shelf.Length && _candidates.Count < enough; at++)
@@ -110,8 +111,8 @@ internal readonly ref struct Gathering
         }
     }
 
-    /// <summary>Makes a product a candidate that no list gave.</summary>
-    /// <returns>Its place; -1 if it may not be shown.</returns>
+    /// <summary>Adds a product that no list provided.</summary>
+    /// <returns>The candidate's index, or -1 if the product cannot be shown.</returns>
     public int TryBring(Product product)
     {
         if (_candidates.IsKnown(product))
@@ -128,7 +129,7 @@ internal readonly ref struct Gathering
         return place;
     }
 
-    /// <summary>Whether a product may be shown, and if not, why.</summary>
+    /// <summary>Returns whether a product can be shown and, if not, why.</summary>
     public Verdict Judge(Product product, ProductFacts facts, ProductFilter? filter) =>
         !facts.CanBeSoldAt(Now) ? Verdict.NotSold
         : IsIn(_request.Anchors, product) ? Verdict.Anchor
@@ -162,13 +163,15 @@ internal readonly ref struct Gathering
         }
     }
 
-    /// <summary>What the served model finds similar to a product; empty if it knows nothing of it.</summary>
+    /// <summary>
+    /// Returns the served model's similar products, or an empty list if the model does not know the product.
+    /// </summary>
     public CompactList SimilarTo(string productId) =>
         _model?.Model.PositionOf(productId) is { } position and >= 0
             ? new CompactList(_model.Similar[position])
             : default;
 
-    // A product that fits several things in the cart fits better: scores add up, the strongest gives the reason.
+    // Scores add up, so a product that matches several cart items ranks higher. The strongest match is the reason.
     private void FromSimilar(int level, ProductFilter? filter)
     {
         var first = _candidates.Count;
@@ -231,7 +234,7 @@ internal readonly ref struct Gathering
         }
     }
 
-    // Scores of one list, the best nearly a whole level above the next list.
+    // Scales the scores of one list so that the best is almost a full level above the next list.
     private void Rank(int first, int level)
     {
         var best = 0f;
@@ -294,7 +297,7 @@ internal readonly ref struct Gathering
                 ref var item = ref _candidates.Items[place];
                 item.Score = list[at].Score;
 
-                // The list of what is popular ends with what nobody wanted.
+                // The popular list ends with products that had no demand.
                 item.Source = item.Score > 0 ? source : ListSource.Catalogue;
                 item.Relevance = level + Share(item.Score, scale, at, list.Length);
             }
@@ -312,7 +315,7 @@ internal readonly ref struct Gathering
                 _candidates.Add(product, facts);
                 return true;
             case Verdict.Filtered or Verdict.Seen:
-                // Where nothing else is left it may still be wanted.
+                // Not marked as skipped, because it may still be needed if nothing else is left.
                 return false;
             default:
                 _candidates.PassOver(product);
@@ -322,7 +325,7 @@ internal readonly ref struct Gathering
 
     private static float ScaleOf(CompactList list) => list.Count == 0 ? 0 : list.ScoreAt(0);
 
-    // Between 0 and 1, and falling: the place decides where scores say nothing.
+    // A decreasing value between 0 and 1. The position decides if there are no usable scores.
     private static float Share(float score, float best, int at, int count) =>
         best > 0 && score > 0 ? 0.999f * score / best : 0.001f * (1 - ((float)at / count));
 

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>Parts of a question that change nothing: what nobody reads, and values that no product has.</summary>
+/// <summary>The parts of a request that have no effect: unknown parameters, and values that match no product.</summary>
 internal sealed class IgnoredParts
 {
     private const int MostParts = 20;
@@ -18,13 +18,13 @@ internal sealed class IgnoredParts
     private IgnoredParts(IReadOnlyList<string> known, string[] unknown, string[] idle) =>
         (_known, _unknown, _idle, All) = (known, unknown, idle, [.. unknown, .. idle]);
 
-    /// <summary>Names of parameters that there are not, then values as "name=value".</summary>
+    /// <summary>The names of unknown parameters, followed by unmatched values as "name=value".</summary>
     public IReadOnlyList<string> All { get; }
 
-    /// <summary>Parts of a request that have no effect.</summary>
-    /// <param name="query">The question as it came.</param>
-    /// <param name="known">Names of the parameters that there are.</param>
-    /// <param name="request">The question as it was understood.</param>
+    /// <summary>Finds the parts of a request that have no effect.</summary>
+    /// <param name="query">The raw query string.</param>
+    /// <param name="known">The names of the supported parameters.</param>
+    /// <param name="request">The parsed request.</param>
     /// <param name="catalogue">The products.</param>
     public static IgnoredParts Of(
         IQueryCollection query, IReadOnlyList<string> known, RecommendationRequest request, Catalogue catalogue)
@@ -34,8 +34,8 @@ internal sealed class IgnoredParts
         return unknown.Length + idle.Length == 0 ? _none : new IgnoredParts(known, unknown, idle);
     }
 
-    /// <summary>Counts the parts, and refuses a strict question for its unknown parameters.</summary>
-    /// <returns>Null where the question is to be answered.</returns>
+    /// <summary>Counts the ignored parts, and rejects a strict request that has unknown parameters.</summary>
+    /// <returns>Null if the request should be served.</returns>
     public ValidationProblem? Refuse(bool? isStrict)
     {
         var isRefused = isStrict is true && _unknown.Length > 0;
@@ -52,7 +52,7 @@ internal sealed class IgnoredParts
         }
     }
 
-    // Nothing is made for a question without any.
+    // Allocates nothing if all parameters are known.
     private static string[] UnknownIn(IQueryCollection query, IReadOnlyList<string> known)
     {
         List<string>? unknown = null;
@@ -69,7 +69,7 @@ internal sealed class IgnoredParts
 
     private static string[] IdleIn(RecommendationRequest request, Catalogue catalogue)
     {
-        // Nearly every question ends here, and costs no more than a look at its products.
+        // The fast path for almost all requests, which only looks up their products.
         if (request.Filter is null && AreKnown(request.Anchors, catalogue) && AreKnown(request.Exclude, catalogue))
         {
             return [];

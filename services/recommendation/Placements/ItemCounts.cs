@@ -4,8 +4,8 @@ using System.Diagnostics.Metrics;
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>
-/// Recommended items by placement and by the list they came from. Answers only add to numbers; tags are made when the
-/// metrics are read, which a counter with tags does for every answer.
+/// Counts recommended items by placement and source list. Requests only increment numbers. Tags are created when the
+/// metrics are collected, whereas a tagged counter would create them for every response.
 /// </summary>
 internal sealed class ItemCounts
 {

@@ -3,58 +3,64 @@ namespace Ecom.Recommendation.Placements;
 /// <summary>A place in the shop that shows recommendations, and how it is filled.</summary>
 internal sealed record Placement
 {
-    /// <summary>What a storefront asks for: lower-case letters, digits and hyphens.</summary>
+    /// <summary>The name that a storefront requests: lower-case letters, digits and hyphens.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Grows with each change, from 1.</summary>
+    /// <summary>The version, which starts at 1 and increases with each change.</summary>
     public required int Version { get; init; }
 
     /// <summary>Lists whose products are candidates, best first.</summary>
     public required IReadOnlyList<ListSource> Sources { get; init; }
 
-    /// <summary>Lists that fill what the sources leave open, in this order; then comes any product on sale.</summary>
+    /// <summary>
+    /// The lists that fill the remaining positions, in order. Any product on sale follows after them.
+    /// </summary>
     public required IReadOnlyList<ListSource> Fallback { get; init; }
 
-    /// <summary>Products of an answer when the request names no number.</summary>
+    /// <summary>The number of products to return if the request does not specify one.</summary>
     public required int Count { get; init; }
 
     /// <summary>Strength of diversity, 0 (off) to 1.</summary>
     public required double Diversity { get; init; }
 
-    /// <summary>Whether products that the customer bought are left out.</summary>
+    /// <summary>Whether products that the customer bought are excluded.</summary>
     public required bool ExcludeBought { get; init; }
 
-    /// <summary>Whether products that the visitor looked at come only where nothing else is left.</summary>
+    /// <summary>Whether products that the visitor has viewed are shown only if nothing else is left.</summary>
     public required bool ExcludeSeen { get; init; }
 
-    /// <summary>Share of positions, 0 to 0.5, that a candidate drawn at random takes: what is learned from.</summary>
+    /// <summary>
+    /// The share of positions given to a random candidate to collect data for learning, from 0 to 0.5.
+    /// </summary>
     public required double Exploration { get; init; }
 
-    /// <summary>How far products that the visitor was shown lately move down, 0 (off) to 1.</summary>
+    /// <summary>How strongly recently shown products are demoted, from 0 (off) to 1.</summary>
     public required double Rotation { get; init; }
 
     /// <summary>
-    /// Whether a filter that leaves too few products gives a short answer instead of products from the fallback.
+    /// Whether the response is shortened, instead of filled with other products, when too few match a filter.
     /// </summary>
     public required bool Strict { get; init; }
 
-    /// <summary>The name as it goes into answers.</summary>
+    /// <summary>The name in UTF-8, as written to responses.</summary>
     public byte[] Utf8Name => field ??= System.Text.Encoding.UTF8.GetBytes(Name);
 
-    /// <summary>Sources, then fallback, each once: the order in which lists fill the answer.</summary>
+    /// <summary>The distinct sources and fallback lists, in the order in which they fill the response.</summary>
     public IReadOnlyList<ListSource> Chain => field ??= [.. Sources.Union(Fallback)];
 
-    /// <summary>Whether any of its lists goes by products: see <see cref="RecommendationRequest.Seeds"/>.</summary>
+    /// <summary>
+    /// Whether any of its lists is looked up by product. See <see cref="RecommendationRequest.Seeds"/>.
+    /// </summary>
     public bool HasSeeds => Chain.Contains(ListSource.Similar) || Chain.Contains(ListSource.BoughtTogether);
 }
 
-/// <summary>Where a recommended product comes from.</summary>
+/// <summary>The list that a recommended product comes from.</summary>
 internal enum ListSource
 {
     /// <summary>The customer's precomputed list.</summary>
     Personal,
 
-    /// <summary>The model applied to the visitor's session, now.</summary>
+    /// <summary>The model applied to the visitor's current session.</summary>
     Session,
 
     /// <summary>Products similar to the product shown or to those in the cart.</summary>
@@ -66,12 +72,12 @@ internal enum ListSource
     /// <summary>The most popular products in the visitor's segment.</summary>
     Segment,
 
-    /// <summary>Products that are wanted more than usual.</summary>
+    /// <summary>Products in higher demand than usual.</summary>
     Trending,
 
     /// <summary>The most popular products.</summary>
     Popular,
 
-    /// <summary>Any product on sale: nothing else is known.</summary>
+    /// <summary>Any product on sale, used as the last resort.</summary>
     Catalogue,
 }

@@ -4,7 +4,7 @@ using Ecom.Recommendation.Settings;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>A placement as it is stored and sent: what is left out takes its default.</summary>
+/// <summary>The settings of a placement. Omitted fields have their default values.</summary>
 /// <example>{"sources": ["personal", "trending"], "fallback": ["popular"], "count": 8, "diversity": 0.5}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PlacementSettings
@@ -12,29 +12,34 @@ internal sealed record PlacementSettings
     private readonly bool? _excludeSeen;
 
     /// <summary>
-    /// Lists in order: personal, session, similar, bought-together, segment, trending, popular, catalogue.
+    /// The source lists in order of priority: personal, session, similar, bought-together, segment, trending, popular
+    /// or catalogue.
     /// </summary>
     [Required]
     public IReadOnlyList<string> Sources { get; init => field = value ?? []; } = [];
 
-    /// <summary>Lists that fill what the sources leave open. Default none: then comes any product on sale.</summary>
+    /// <summary>
+    /// The lists that fill the remaining positions. Any product on sale follows after them. The default is none.
+    /// </summary>
     public IReadOnlyList<string> Fallback { get; init => field = value ?? []; } = [];
 
-    /// <summary>Products of an answer when the request names no number, 1 to 200. Default 10.</summary>
+    /// <summary>
+    /// The number of products to return if the request does not specify one, from 1 to 200. The default is 10.
+    /// </summary>
     public int Count { get; init; } = 10;
 
     /// <summary>
-    /// Strength of diversity, 0 to 1; 0.5 costs hardly any relevance. Default 0: some places should show similar
-    /// products.
+    /// The strength of diversification, from 0 to 1. A value of 0.5 costs almost no relevance. The default is 0,
+    /// because some placements should show similar products.
     /// </summary>
     public double Diversity { get; init; }
 
-    /// <summary>Whether bought products are left out. Default true.</summary>
+    /// <summary>Whether purchased products are excluded. The default is true.</summary>
     public bool ExcludeBought { get; init; } = true;
 
     /// <summary>
-    /// Whether products that the visitor looked at, wished for or once had in the cart come only where nothing else is
-    /// left. Default: true where the first list is the visitor's own, else false.
+    /// Whether products that the visitor viewed, wishlisted or once had in the cart are shown only if nothing else is
+    /// left. The default is true if the first source is personal or session, and false otherwise.
     /// </summary>
     public bool ExcludeSeen
     {
@@ -42,17 +47,17 @@ internal sealed record PlacementSettings
         init => _excludeSeen = value;
     }
 
-    /// <summary>Share of positions given to a random candidate, 0 to 0.5. Default 0.</summary>
+    /// <summary>The share of positions given to a random candidate, from 0 to 0.5. The default is 0.</summary>
     public double Exploration { get; init; }
 
-    /// <summary>How far products shown lately move down, 0 to 1. Default 0.</summary>
+    /// <summary>How strongly recently shown products are demoted, from 0 to 1. The default is 0.</summary>
     public double Rotation { get; init; }
 
-    /// <summary>Whether a filter may leave the answer short. Default false.</summary>
+    /// <summary>Whether the response is shortened when too few products match a filter. The default is false.</summary>
     public bool Strict { get; init; }
 
-    /// <summary>What is wrong, by JSON path; empty when nothing is.</summary>
-    /// <param name="longestAnswer">Most products that one answer may hold.</param>
+    /// <summary>Returns the validation errors by JSON path.</summary>
+    /// <param name="longestAnswer">The maximum number of products in a response.</param>
     public Dictionary<string, string[]> Check(int longestAnswer)
     {
         var errors = new Dictionary<string, string[]>();
@@ -70,7 +75,7 @@ internal sealed record PlacementSettings
         return errors;
     }
 
-    /// <summary>The placement. A list that this version of the service does not know is left out.</summary>
+    /// <summary>Creates the placement, omitting lists that this version of the service does not know.</summary>
     public Placement ToPlacement(string name, int version) => new()
     {
         Name = name,
@@ -103,7 +108,7 @@ internal sealed record PlacementSettings
     }
 }
 
-/// <summary>The names of lists.</summary>
+/// <summary>Converts between list sources and their names.</summary>
 internal static class PlacementSources
 {
     // BoughtTogether → bought-together.
@@ -113,7 +118,6 @@ internal static class PlacementSources
     private static readonly Dictionary<string, ListSource> _byName =
         Enum.GetValues<ListSource>().ToDictionary(NameOf, StringComparer.Ordinal);
 
-    /// <summary>All names.</summary>
     public static IReadOnlyList<string> Names => _names;
 
     public static ListSource? Find(string? name) =>

@@ -4,7 +4,7 @@ using Ecom.ServiceDefaults.Cleaning;
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>
-/// Which products a request wants: every stated condition must hold, one of several values is enough.
+/// A request's product filter. Every provided condition must match, and a condition matches if any of its values does.
 /// </summary>
 internal sealed record ProductFilter
 {
@@ -17,13 +17,13 @@ internal sealed record ProductFilter
 
     public long? PriceMax { get; init; }
 
-    /// <summary>As "name:value"; of one name one of the values is enough.</summary>
+    /// <summary>The attributes as "name:value". If a name is repeated, any of its values matches.</summary>
     public IReadOnlyList<string> Attributes { get; init; } = [];
 
     public bool IsEmpty =>
         Categories.Count == 0 && Brands.Count == 0 && PriceMin is null && PriceMax is null && Attributes.Count == 0;
 
-    /// <summary>Each condition alone, with the parameter that states it.</summary>
+    /// <summary>Each condition as a separate filter, with the query parameter that it came from.</summary>
     public IEnumerable<(string Text, ProductFilter Only)> Parts =>
     [
         .. Categories.Select(one => ($"category={one}", new ProductFilter { Categories = [one] })),
@@ -33,7 +33,7 @@ internal sealed record ProductFilter
         .. PriceMax is null ? [] : new[] { ($"priceMax={PriceMax}", new ProductFilter { PriceMax = PriceMax }) },
     ];
 
-    /// <summary>A product about which the catalogue does not tell what is asked does not fit.</summary>
+    /// <summary>Returns whether a product matches. A product that is missing a filtered field does not match.</summary>
     public bool Fits(ProductFacts facts) =>
         facts.Master is { } master
         && (Categories.Count == 0 || CategoryPath.IsWithinAny(master.Category, Categories))

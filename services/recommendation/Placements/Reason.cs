@@ -3,7 +3,7 @@ using Ecom.Recommendation.Storage;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>Why a product is shown, in words for people and a code for programs.</summary>
+/// <summary>The reason why a product is shown, as display text and as a machine-readable code.</summary>
 internal sealed record Reason
 {
     /// <summary>Stable code, for example "because_you_bought".</summary>
@@ -11,20 +11,22 @@ internal sealed record Reason
 
     public required string Text { get; init; }
 
-    /// <summary>The product that the reason speaks of; absent if none.</summary>
+    /// <summary>The product that the reason refers to, if any.</summary>
     public string? ProductId { get; init; }
 
-    /// <summary>The visitor's segment; absent unless the code is "popular_in_segment".</summary>
+    /// <summary>The visitor's segment. It is present only if the code is "popular_in_segment".</summary>
     public string? Segment { get; init; }
 
-    /// <summary>Baskets with both products; absent unless the code is "bought_together".</summary>
+    /// <summary>
+    /// The number of baskets with both products. It is present only if the code is "bought_together".
+    /// </summary>
     public int? Together { get; init; }
 
-    /// <summary>Baskets with the product that the reason speaks of.</summary>
+    /// <summary>The number of baskets with the product that the reason refers to.</summary>
     public int? Of { get; init; }
 }
 
-/// <summary>The reasons in UTF-8: the text continues with the name of the product or segment.</summary>
+/// <summary>A reason's code and text in UTF-8. The name of the product or segment is appended to the text.</summary>
 internal readonly ref struct ReasonText
 {
     private ReasonText(ReadOnlySpan<byte> code, ReadOnlySpan<byte> text, Product? because = null)
@@ -36,10 +38,10 @@ internal readonly ref struct ReasonText
 
     public ReadOnlySpan<byte> Code { get; }
 
-    /// <summary>Ends with a blank where a name follows, or the counts and then the name.</summary>
+    /// <summary>The text. It ends with a space if a name, or counts and a name, will be appended.</summary>
     public ReadOnlySpan<byte> Text { get; }
 
-    /// <summary>Another product that the reason speaks of; null if none.</summary>
+    /// <summary>The other product that the reason refers to, or null.</summary>
     public Product? Because { get; }
 
     private static ReasonText ForYou => new("for_you"u8, "Chosen for you"u8);
@@ -56,7 +58,7 @@ internal readonly ref struct ReasonText
         _ => new("popular"u8, "Popular right now"u8),
     };
 
-    // What the visitor did with the product itself says more than what was done with another.
+    // An interaction with the product itself takes precedence over an interaction with another product.
     private static ReasonText OfVisitor(Product product, Product? because, VisitorState state) =>
         state.InterestIn(product) switch
         {

@@ -1,83 +1,89 @@
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>
-/// Products for a placement, best first, each with its reason. It describes what <see cref="AnswerWriter"/> writes.
+/// The recommended products for a placement, best first, each with its reason. It describes the output of
+/// <see cref="AnswerWriter"/>.
 /// </summary>
 internal sealed record RecommendationAnswer
 {
     /// <summary>
-    /// Send it back with later events (properties.recommendation_id): it attributes clicks and orders.
+    /// The ID of this response. Send it with later events as properties.recommendation_id to attribute clicks and
+    /// orders.
     /// </summary>
     public required string RecommendationId { get; init; }
 
     public required string Placement { get; init; }
 
-    /// <summary>Experiment that the visitor takes part in; absent if none.</summary>
+    /// <summary>The experiment that the visitor takes part in, if any.</summary>
     public string? Experiment { get; init; }
 
-    /// <summary>Arm that the answer follows; absent outside experiments.</summary>
+    /// <summary>The experiment arm that was applied, if any.</summary>
     public string? Arm { get; init; }
 
-    /// <summary>The list that the first product came from; "none" of an empty answer.</summary>
+    /// <summary>The list that the first product came from, or "none" if the response is empty.</summary>
     public required string Source { get; init; }
 
-    /// <summary>Whether any product was chosen for this visitor; false for strangers.</summary>
+    /// <summary>Whether any product was selected for this visitor. It is false for unknown visitors.</summary>
     public required bool Personalised { get; init; }
 
     public required IReadOnlyList<RecommendedProduct> Items { get; init; }
 
-    /// <summary>What the answer rests on; null before a first model is promoted.</summary>
+    /// <summary>The model that the response is based on, or null until a model has been promoted.</summary>
     public required AnsweringModel? Model { get; init; }
 
     /// <summary>
-    /// True when Redis is down, lists are being rebuilt, or no model serves yet: the answer holds last known lists,
-    /// popular products or the plain range.
+    /// True if Redis is unavailable, lists are being rebuilt, or no model is served yet. The response then contains the
+    /// last known lists, popular products or other catalogue products.
     /// </summary>
     public required bool Degraded { get; init; }
 
-    /// <summary>Why it is degraded: redis_away, lists_lost or no_model; absent if it is not.</summary>
+    /// <summary>Why the response is degraded: redis_away, lists_lost or no_model. It is absent otherwise.</summary>
     public string? DegradedBecause { get; init; }
 
     /// <summary>
-    /// What became of the request's filter: kept (every product fits), relaxed (too few fit, the others follow), short
-    /// or empty (too few fit, and strict is set); absent without filter.
+    /// The outcome of the request's filter: kept (every product matches), relaxed (too few match, so other products
+    /// follow), or short or empty (too few match and strict is set). It is absent if there is no filter.
     /// </summary>
     public string? Filtered { get; init; }
 
-    /// <summary>How many products fit the filter and could be shown, up to the number that was wanted.</summary>
+    /// <summary>The number of available products that match the filter, up to the requested count.</summary>
     public int? Fitting { get; init; }
 
     /// <summary>
-    /// Parts of the question that changed nothing: unknown parameters by name; as name=value what no product has, and
-    /// products that are not known. Absent if there are none.
+    /// The parts of the request that had no effect, if any. Unknown parameters are listed by name. Unknown products and
+    /// values that match no product are listed as name=value.
     /// </summary>
     public IReadOnlyList<string>? Ignored { get; init; }
 
-    /// <summary>Send it as cursor to get the next page, which repeats nothing; absent when there is none.</summary>
+    /// <summary>
+    /// Send this value as <c>cursor</c> to get the next page without repeats. It is absent if there is no next page.
+    /// </summary>
     public string? Next { get; init; }
 }
 
 /// <summary>One recommended product.</summary>
 internal sealed record RecommendedProduct
 {
-    /// <summary>From 1.</summary>
+    /// <summary>The position, starting at 1.</summary>
     public required int Position { get; init; }
 
     public required string ProductId { get; init; }
 
-    /// <summary>Null if the catalogue does not know the product.</summary>
+    /// <summary>The product name, or null if the product is not in the catalogue.</summary>
     public required string? Name { get; init; }
 
-    /// <summary>Comparable within one source of one answer only.</summary>
+    /// <summary>The score, comparable only within one source of one response.</summary>
     public required float Score { get; init; }
 
-    /// <summary>personal, session, similar, bought-together, segment, trending, popular or catalogue.</summary>
+    /// <summary>
+    /// The source list: personal, session, similar, bought-together, segment, trending, popular or catalogue.
+    /// </summary>
     public required string Source { get; init; }
 
     public required Reason Reason { get; init; }
 }
 
-/// <summary>The model behind an answer.</summary>
+/// <summary>The model that a response is based on.</summary>
 internal sealed record AnsweringModel
 {
     /// <summary>The version of the model.</summary>
@@ -86,9 +92,9 @@ internal sealed record AnsweringModel
     /// <summary>The name of the training algorithm.</summary>
     public required string Trainer { get; init; }
 
-    /// <summary>The set of lists that is served.</summary>
+    /// <summary>The number of the served set of lists.</summary>
     public required long Generation { get; init; }
 
-    /// <summary>Seconds since these lists came into service.</summary>
+    /// <summary>The time in seconds since these lists started to be served.</summary>
     public required double AgeSeconds { get; init; }
 }

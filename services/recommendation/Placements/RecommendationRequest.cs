@@ -6,64 +6,64 @@ using Ecom.Recommendation.Rules;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>What a storefront asks, checked.</summary>
+/// <summary>A validated recommendation request.</summary>
 internal sealed record RecommendationRequest
 {
     public required Placement Placement { get; init; }
 
-    /// <summary>Business rules that hold at the placement.</summary>
+    /// <summary>The business rules that apply to the placement.</summary>
     public RuleSet Rules { get; init; } = RuleSet.None;
 
-    /// <summary>Arm of an experiment, whose placement this is; null outside experiments.</summary>
+    /// <summary>The experiment arm that provides the placement, or null outside experiments.</summary>
     public Arm? Arm { get; init; }
 
-    /// <summary>Whom the experiment of the placement counts; null outside experiments.</summary>
+    /// <summary>The experiment's randomisation unit, or null outside experiments.</summary>
     public long? Unit { get; init; }
 
     public required string? CustomerId { get; init; }
 
     public required string? AnonymousId { get; init; }
 
-    /// <summary>The product shown, or those in the cart; never answered.</summary>
+    /// <summary>The product on the page or the products in the cart. They are never recommended.</summary>
     public required IReadOnlyList<string> Anchors { get; init; }
 
     /// <summary>
-    /// What lists of similar products and of those bought together are looked up for: the anchors; without any, what
-    /// the visitor's cart is known to hold.
+    /// The products for which similar and co-purchased products are looked up: the anchors or, if there are none, the
+    /// visitor's known cart.
     /// </summary>
     public IReadOnlyList<string> Seeds { get => field ?? Anchors; init; }
 
     public required int Count { get; init; }
 
-    /// <summary>Null lets everything through.</summary>
+    /// <summary>The filter, or null to accept all products.</summary>
     public ProductFilter? Filter { get; init; }
 
-    /// <summary>Whether a filter may leave the answer short.</summary>
+    /// <summary>Whether the response is shortened when too few products match the filter.</summary>
     public bool Strict { get; init; }
 
-    /// <summary>Ids never to answer.</summary>
+    /// <summary>The IDs of the products to exclude.</summary>
     public IReadOnlyList<string> Exclude { get; init; } = [];
 
-    /// <summary>Whether no visitor sees the answer: it counts nowhere then.</summary>
+    /// <summary>Whether no visitor will see the response, so that it is excluded from all metrics.</summary>
     public bool IsPreview { get; init; }
 
-    /// <summary>What earlier pages showed; null for the first page.</summary>
+    /// <summary>The products shown on earlier pages, or null for the first page.</summary>
     public PageCursor? Cursor { get; init; }
 
-    /// <summary>Parts of the question that change nothing.</summary>
+    /// <summary>The parts of the request that have no effect.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 }
 
 /// <summary>
-/// What the pages before showed, carried by the client: a page repeats none of it, whichever replica answers and
-/// whatever has become of the lists.
+/// The products shown on earlier pages, held by the client. The next page repeats none of them, even if another replica
+/// serves it or the lists have changed.
 /// </summary>
-/// <remarks>Four bytes of each product's hash, base64 for URLs: a wrong match leaves out a product at most.</remarks>
+/// <remarks>Contains four bytes of each product's hash, in base64url. At worst, a collision omits a product.</remarks>
 internal sealed class PageCursor(uint[] shown)
 {
     private const int MostShown = 500;
 
-    /// <returns>Null for text that no answer gave.</returns>
+    /// <returns>Null if the text is not a valid cursor.</returns>
     public static PageCursor? Parse(string text)
     {
         var bytes = new byte[Base64Url.GetMaxDecodedLength(text.Length)];
@@ -80,11 +80,11 @@ internal sealed class PageCursor(uint[] shown)
 
     public bool Has(Product product) => shown.AsSpan().Contains((uint)product.Hash);
 
-    /// <summary>The cursor after one more page, as UTF-8.</summary>
-    /// <param name="before">Pages before it; null if it is the first.</param>
+    /// <summary>Writes the cursor that follows one more page, as UTF-8.</summary>
+    /// <param name="before">The earlier pages, or null if this is the first.</param>
     /// <param name="page">Products of the page.</param>
-    /// <param name="target">Filled from its beginning; <see cref="LengthOf"/> says how much room it needs.</param>
-    /// <returns>Bytes written; 0 when no further page may be asked for.</returns>
+    /// <param name="target">The buffer to write to. <see cref="LengthOf"/> returns the required size.</param>
+    /// <returns>The number of bytes written, or 0 if there is no next page.</returns>
     public static int Write(PageCursor? before, ReadOnlySpan<Product> page, Span<byte> target)
     {
         var count = before is null ? 0 : before.Shown.Length;
@@ -103,7 +103,7 @@ internal sealed class PageCursor(uint[] shown)
         return Base64Url.EncodeToUtf8(MemoryMarshal.AsBytes(all[..count]), target);
     }
 
-    /// <summary>Bytes that <see cref="Write"/> needs for a page of some products.</summary>
+    /// <summary>Returns the number of bytes that <see cref="Write"/> needs for a page of the given size.</summary>
     public static int LengthOf(PageCursor? before, int page) =>
         Base64Url.GetEncodedLength(((before?.Shown.Length ?? 0) + page) * sizeof(uint));
 

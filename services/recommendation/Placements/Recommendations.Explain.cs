@@ -9,7 +9,7 @@ namespace Ecom.Recommendation.Placements;
 /// announced.</content>
 internal sealed partial class Recommendations
 {
-    /// <summary>What each stage says of a product.</summary>
+    /// <summary>Explains how each stage treats a product.</summary>
     /// <returns>Null if neither the catalogue nor the model knows the product.</returns>
     public async Task<Explanation?> ExplainAsync(RecommendationRequest request, string productId)
     {
@@ -82,7 +82,7 @@ internal sealed partial class Recommendations
         };
     }
 
-    // Also the lists that an answer did not need to open.
+    // Includes the lists that the response did not need to read.
     private List<HoldingList> ListsWith(
         Product product, RecommendationRequest request, Gathering gathering, ServedModel? model)
     {
@@ -197,7 +197,7 @@ internal sealed partial class Recommendations
         string? segment = null,
         Product? because = null)
     {
-        // The list of what is popular ends with what nobody wanted.
+        // The popular list ends with products that had no demand.
         if (Array.FindIndex(list, item => item.Product == product && item.Score > 0) is var at and >= 0)
         {
             held.Add(HoldingList.Of(

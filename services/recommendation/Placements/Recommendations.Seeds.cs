@@ -3,14 +3,16 @@ using Ecom.Recommendation.Storage;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>The products that an answer goes by: those that are asked with, or else those in the cart.</summary>
+/// <summary>
+/// Determines the seed products of a request: those that it provides, or else those in the visitor's cart.
+/// </summary>
 internal sealed partial class Recommendations
 {
     private const int MostSeeds = 50;
 
     private static readonly List<int> _noSeeds = [];
 
-    // A question that names no product goes by the cart. What its products are similar to is mostly in memory.
+    // A request without products uses the cart. The similar products of its items are usually cached already.
     private async ValueTask<RecommendationRequest> WithCartAsync(
         RecommendationRequest request, ServedModel? model, VisitorValues values)
     {

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>Answers a storefront: one round trip to Redis, then memory only.</summary>
+/// <summary>Serves recommendation requests with one round trip to Redis. Everything else happens in memory.</summary>
 internal sealed partial class Recommendations(
     ListStore lists,
     CurrentModel current,
@@ -26,11 +26,11 @@ internal sealed partial class Recommendations(
     IOptions<RecommendationOptions> options,
     TimeProvider clock)
 {
-    // Candidates for each product wanted: what diversity, rotation and rules may choose from.
+    // The number of candidates per requested product, so that diversity, rotation and rules have a choice.
     private const int CandidatesEach = 4;
     private const int FewestCandidates = 60;
 
-    // What does not fit a filter stands behind everything that does, and what was seen behind what was not.
+    // These penalties rank non-matching products behind all matching ones, and seen products behind unseen ones.
     private const float Unfitting = 1_000;
     private const float Seen = 100;
 
@@ -46,7 +46,7 @@ internal sealed partial class Recommendations(
         return Compose(await WithCartAsync(request, model, values), model, visitor, values, started);
     }
 
-    /// <summary>Whether a product is known, to the shop's catalogue or to the model.</summary>
+    /// <summary>Returns whether a product is in the shop's catalogue or in the model.</summary>
     public bool Knows(string productId) => catalogue.Find(productId) is not null;
 
     private Utf8Answer Compose(
@@ -65,7 +65,7 @@ internal sealed partial class Recommendations(
         var shelfShare = explores ? DrawFromShelf(request, gathering, candidates, ref random) : 0;
         MoveDown(request.Placement, visitor, candidates.Items);
 
-        // Where chance has a say, every candidate may be shown.
+        // With exploration, every candidate can be shown.
         Span<int> ranked = stackalloc int[explores ? candidates.Count : pool];
         ranked = ranked[..Selection.Rank(candidates.Items, request.Placement, request.Count, ranked)];
         Span<int> order = stackalloc int[explores ? ranked.Length + RuleSet.MostRules : request.Count];
@@ -121,7 +121,7 @@ internal sealed partial class Recommendations(
             Now = now,
         };
 
-    // The rules' choice of the ranked candidates and of the products that they bring.
+    // Applies the rules to the ranked candidates and to the products that the rules add.
     private int Arrange(
         RecommendationRequest request,
         Gathering gathering,
@@ -169,7 +169,7 @@ internal sealed partial class Recommendations(
         }
     }
 
-    // How many candidates fit the filter.
+    // Returns the number of candidates that match the filter.
     private int Gather(RecommendationRequest request, Gathering gathering, Candidates candidates, int pool)
     {
         Take(request, gathering, candidates, pool, request.Filter);
@@ -208,7 +208,7 @@ internal sealed partial class Recommendations(
         }
     }
 
-    // Products of the whole shelf, drawn again for each answer: so that those on no list are seen at all.
+    // Draws random products from the catalogue for each response, so that products on no list get exposure.
     private double DrawFromShelf(
         RecommendationRequest request, Gathering gathering, Candidates candidates, ref SeededDraw random)
     {

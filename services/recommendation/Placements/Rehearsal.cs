@@ -8,8 +8,8 @@ using Ecom.Recommendation.Storage;
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>
-/// Previews every placement for a customer and announces a made-up answer without keeping it, so that the first real
-/// requests find that code compiled.
+/// Warms up the service by previewing every placement for a customer and publishing a dummy response that is rolled
+/// back, so that the code is compiled before the first real request.
 /// </summary>
 internal static class Rehearsal
 {
@@ -33,7 +33,7 @@ internal static class Rehearsal
             }
         }
 
-        // A store of its own, since the service's may be announcing real answers already.
+        // Uses a separate store, because the service's own may already be publishing real responses.
         await ActivatorUtilities.CreateInstance<AnswerStore>(services)
             .RehearseAsync([AnswerAt(services.GetRequiredService<TimeProvider>().GetUtcNow())], cancellation);
     }

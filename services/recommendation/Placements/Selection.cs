@@ -4,20 +4,22 @@ using Ecom.Recommendation.Lists;
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>
-/// Ranks the candidates of an answer by relevance, diversity and rotation; then, after the rules, gives some positions
-/// to candidates drawn at random.
+/// Ranks candidates by relevance, diversity and rotation. After the rules are applied, it gives some positions to
+/// random candidates.
 /// </summary>
 internal static class Selection
 {
-    /// <summary>Products of the shelf that a request draws as candidates where the placement explores.</summary>
+    /// <summary>
+    /// The number of random catalogue products that a request adds as candidates if the placement explores.
+    /// </summary>
     public const int Explored = 20;
 
-    /// <summary>Ranks candidates; nothing is left to chance.</summary>
-    /// <param name="candidates">Candidates; what is ranked is marked.</param>
-    /// <param name="placement">Strength of diversity and rotation.</param>
-    /// <param name="shown">Products of the answer: only these are made different from each other.</param>
-    /// <param name="places">Filled with the places of the best, best first.</param>
-    /// <returns>Candidates ranked.</returns>
+    /// <summary>Ranks the candidates deterministically.</summary>
+    /// <param name="candidates">The candidates. Those that get ranked are marked.</param>
+    /// <param name="placement">Provides the strength of diversity and rotation.</param>
+    /// <param name="shown">The number of products in the response. Only these are diversified.</param>
+    /// <param name="places">Receives the indexes of the best candidates, best first.</param>
+    /// <returns>The number of candidates ranked.</returns>
     public static int Rank(Span<Candidate> candidates, Placement placement, int shown, Span<int> places)
     {
         var isDiverse = placement.Diversity > 0;
@@ -39,16 +41,18 @@ internal static class Selection
     }
 
     /// <summary>
-    /// Gives each position but the pinned ones, with the probability of the placement's exploration, to a candidate
-    /// drawn at random; the others close up. Propensities are those of what is shown, given what stands before it.
+    /// Gives each unpinned position to a random candidate with the exploration probability, and shifts the others to
+    /// fill the gaps. The propensity of a shown product is conditional on the products before it.
     /// </summary>
-    /// <param name="candidates">Candidates; what is shown gets its propensity.</param>
-    /// <param name="order">Places of all that may be shown, best first, following the rules.</param>
-    /// <param name="pinned">Which positions of the order a rule pins; empty for none.</param>
-    /// <param name="exploration">Share of positions, above 0 to 0.5.</param>
-    /// <param name="random">Draws; seeded, so that a draw can be done again.</param>
-    /// <param name="shelfShare">Probability with which a product of the shelf was drawn as a candidate.</param>
-    /// <param name="places">Filled with the places of the shown, in their order; not longer than the order.</param>
+    /// <param name="candidates">The candidates. Those that are shown receive their propensity.</param>
+    /// <param name="order">The indexes of all eligible candidates, best first, after the rules are applied.</param>
+    /// <param name="pinned">Marks the positions that a rule pins. It is empty if there are none.</param>
+    /// <param name="exploration">The share of positions to explore, greater than 0 and at most 0.5.</param>
+    /// <param name="random">A seeded generator, so that the draws are reproducible.</param>
+    /// <param name="shelfShare">The probability with which a catalogue product was drawn as a candidate.</param>
+    /// <param name="places">
+    /// Receives the indexes of the shown candidates, in order. It must not be longer than the order.
+    /// </param>
     public static void Explore(
         Span<Candidate> candidates,
         ReadOnlySpan<int> order,
@@ -130,7 +134,7 @@ internal static class Selection
     private static float WorthOf(in Candidate candidate, Diversity diversity, float rotation) =>
         diversity.Worth(candidate.Relevance, candidate.IsPopular, candidate.Likeness) - (rotation * candidate.Shown);
 
-    // The best of those that are left, by insertion: lists give them nearly in order. Of equal worth the earlier wins.
+    // Insertion sort of the best remaining candidates, which arrive almost in order. Ties keep their order.
     private static void Sort(Span<Candidate> candidates, Diversity diversity, float rotation, Span<int> places)
     {
         Span<float> worths = stackalloc float[places.Length];
@@ -164,7 +168,7 @@ internal static class Selection
         }
     }
 
-    // Around the mean of each list, since lists lie a whole number apart.
+    // Measured around the mean of each list, because the lists' relevances are offset by integers.
     private static float DeviationOf(ReadOnlySpan<Candidate> candidates)
     {
         var squares = 0.0;
@@ -198,13 +202,12 @@ internal static class Selection
     }
 }
 
-/// <summary>Numbers drawn from a seed, the same again for the same seed: SplitMix64.</summary>
-/// <param name="seed">Where it begins.</param>
+/// <summary>A deterministic random number generator (SplitMix64).</summary>
 internal struct SeededDraw(ulong seed)
 {
     private ulong _state = seed;
 
-    /// <summary>Draws of an answer: the same again for the same visitor at the same instant.</summary>
+    /// <summary>Creates the generator for a response. The same visitor and time give the same draws.</summary>
     public static SeededDraw Of(string? visitor, DateTimeOffset at) =>
         new(IdHash.Of(visitor) ^ ((ulong)at.Ticks * 0xD6E8FEB86659FD93));
 

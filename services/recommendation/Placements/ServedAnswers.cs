@@ -7,14 +7,17 @@ using Npgsql;
 namespace Ecom.Recommendation.Placements;
 
 /// <summary>
-/// Collects answers off the request path and announces them in batches, so that outcomes can be joined to them.
+/// Collects served responses and publishes them in batches off the request path, so that outcomes can be joined to
+/// them.
 /// </summary>
 /// <remarks>
-/// Bounded: when the database stays away, the oldest answers are dropped and counted; no shop page waits for it.
+/// The queue is bounded. If the database stays unavailable, the oldest responses are dropped and counted, so requests
+/// never wait for it.
 /// </remarks>
 internal sealed partial class ServedAnswers(AnswerStore store, ILogger<ServedAnswers> logger) : BackgroundService
 {
-    // All of an interval, where a transaction costs by the visitors and slices that it counts more than by the answers.
+    // Large enough for a full interval, because a transaction's cost depends more on its visitors and slices than on
+    // its responses.
     private const int AnswersInTransaction = 5_000;
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(500);
 
@@ -52,7 +55,7 @@ internal sealed partial class ServedAnswers(AnswerStore store, ILogger<ServedAns
         }
     }
 
-    // One batch, and more while at least that many answers wait.
+    // Publishes one batch, and continues while at least the given number of responses is waiting.
     private async Task AnnounceAsync(int fewest, CancellationToken cancellation)
     {
         while ((_unannounced ??= TakeBatch()) is var (id, answers))
@@ -64,7 +67,7 @@ internal sealed partial class ServedAnswers(AnswerStore store, ILogger<ServedAns
             }
             catch (Exception error) when (!IsTemporary(error))
             {
-                // It would fail again, and hold up all later ones.
+                // A retry would fail again and block all later batches.
                 Telemetry.ServedDropped.Add(answers.Count);
                 LogDropped(answers.Count, error.Message);
             }
@@ -93,10 +96,10 @@ internal sealed partial class ServedAnswers(AnswerStore store, ILogger<ServedAns
         return answers.Count == 0 ? null : new Batch(Guid.CreateVersion7(), answers);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Answers cannot be announced yet, trying again: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Responses cannot be published yet, retrying: {Reason}")]
     private partial void LogFailed(string reason);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "{Count} answers are neither announced nor counted: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "{Count} responses were neither published nor counted: {Reason}")]
     private partial void LogDropped(int count, string reason);
 
     private sealed record Batch(Guid Id, List<ServedAnswer> Answers);

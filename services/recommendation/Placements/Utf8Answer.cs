@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>An answer as JSON in a rented buffer, written to the response as it is.</summary>
+/// <summary>A JSON response in a pooled buffer, which is written to the response body unchanged.</summary>
 internal sealed class Utf8Answer : IResult, IEndpointMetadataProvider
 {
     private readonly int _length;
@@ -23,7 +23,7 @@ internal sealed class Utf8Answer : IResult, IEndpointMetadataProvider
         builder.Metadata.Add(new ProducesResponseTypeAttribute<RecommendationAnswer>(
             StatusCodes.Status200OK, "application/json"));
 
-    /// <summary>Once; the buffer goes back to its pool.</summary>
+    /// <summary>Writes the response and returns the buffer to the pool. Call it only once.</summary>
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         var response = httpContext.Response;
@@ -41,6 +41,6 @@ internal sealed class Utf8Answer : IResult, IEndpointMetadataProvider
         }
     }
 
-    /// <summary>The text; the buffer stays.</summary>
+    /// <summary>Returns the JSON text without releasing the buffer.</summary>
     public override string ToString() => Encoding.UTF8.GetString(_buffer, 0, _length);
 }

@@ -1,35 +1,35 @@
 namespace Ecom.Recommendation.Placements;
 
-/// <summary>Why a product is not a candidate.</summary>
+/// <summary>Whether a product can be a candidate and, if not, why.</summary>
 internal enum Verdict
 {
-    /// <summary>It is one.</summary>
+    /// <summary>The product is eligible.</summary>
     Fits,
 
-    /// <summary>It is the product shown, or in the cart as the request tells.</summary>
+    /// <summary>It is the product on the page, or in the cart that the request provides.</summary>
     Anchor,
 
-    /// <summary>The request asks to leave it out.</summary>
+    /// <summary>The request excludes it.</summary>
     Excluded,
 
     /// <summary>An earlier page showed it.</summary>
     ShownBefore,
 
-    /// <summary>Sold out, or not sold now.</summary>
+    /// <summary>It is sold out or not currently on sale.</summary>
     NotSold,
 
     /// <summary>The customer bought it.</summary>
     Bought,
 
-    /// <summary>The visitor does not want to see it.</summary>
+    /// <summary>The visitor has hidden it.</summary>
     Hidden,
 
-    /// <summary>It is in the visitor's cart, as events tell.</summary>
+    /// <summary>It is in the visitor's cart according to their events.</summary>
     InCart,
 
-    /// <summary>The request's filter does not let it through.</summary>
+    /// <summary>It does not match the request's filter.</summary>
     Filtered,
 
-    /// <summary>The visitor looked at it, and the placement shows other products as long as there are any.</summary>
+    /// <summary>The visitor has viewed it, and the placement prefers other products while there are any.</summary>
     Seen,
 }

@@ -5,9 +5,9 @@ using Ecom.Recommendation.Storage;
 
 namespace Ecom.Recommendation.Rules;
 
-/// <summary>What other settings or rules would have earned on answers that were given.</summary>
+/// <summary>An estimate of how other settings or rules would have performed on logged responses.</summary>
 /// <remarks>
-/// Each position of an answer is a decision of its own, as in the item-position click model of Li, Abbasi-Yadkori,
+/// Each position of a response is a separate decision, as in the item-position click model of Li, Abbasi-Yadkori,
 /// Kveton, Muthukrishnan, Vinay, Wen, "Offline evaluation of ranking policies with click models", KDD 2018: a click
 /// depends on the product and its position, not on its neighbours.
 /// </remarks>
@@ -18,43 +18,51 @@ internal sealed record OffPolicyEstimation
     private const double LargestWeight = 1_000;
     private const double NormalQuantile = 1.96;
 
-    /// <summary>Answers that it rests on.</summary>
+    /// <summary>The number of responses that the estimate is based on.</summary>
     public required int Answers { get; init; }
 
-    /// <summary>Positions that it rests on.</summary>
+    /// <summary>The number of positions that the estimate is based on.</summary>
     public required int Decisions { get; init; }
 
-    /// <summary>Clicks by product shown, as it was.</summary>
+    /// <summary>The observed clicks per impression.</summary>
     public required double LoggedClickRate { get; init; }
 
-    /// <summary>Clicks by product shown, as it would have been; self-normalised.</summary>
+    /// <summary>The estimated clicks per impression (self-normalised).</summary>
     public required double ClickRate { get; init; }
 
-    /// <summary>95 % interval of it; for one look, not for peeking.</summary>
+    /// <summary>
+    /// The lower bound of the estimate's 95 % confidence interval. It is valid for a single check, not for repeated
+    /// ones.
+    /// </summary>
     public required double Low { get; init; }
 
     /// <summary>The upper bound of the 95% interval of the click rate.</summary>
     public required double High { get; init; }
 
-    /// <summary>The same by plain inverse propensities: far from it means that the log is thin.</summary>
+    /// <summary>
+    /// The plain inverse propensity estimate. A large gap to the self-normalised one indicates too little data.
+    /// </summary>
     public required double UnnormalisedClickRate { get; init; }
 
-    /// <summary>Decisions that the estimate is worth.</summary>
+    /// <summary>The effective sample size, in decisions.</summary>
     public required double EffectiveSize { get; init; }
 
-    /// <summary>About 1 when the log holds what the judged settings would show; less when it does not.</summary>
+    /// <summary>
+    /// The mean importance weight. It is about 1 if the log covers what the evaluated settings would show, and lower
+    /// otherwise.
+    /// </summary>
     public required double Support { get; init; }
 
-    /// <summary>Why there is no estimate; null when there is one.</summary>
+    /// <summary>Why no estimate is possible, or null if there is one.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>Estimates, or says why not.</summary>
-    /// <param name="samples">Answers of the placement.</param>
-    /// <param name="current">The placement as it is set.</param>
-    /// <param name="target">The placement as it is to be judged.</param>
-    /// <param name="rules">Rules as they are to be judged.</param>
-    /// <param name="catalogue">Products as they are now.</param>
-    /// <param name="now">For rules that expire.</param>
+    /// <summary>Computes the estimate, or the reason why there is none.</summary>
+    /// <param name="samples">The placement's sampled responses.</param>
+    /// <param name="current">The placement's current settings.</param>
+    /// <param name="target">The placement settings to evaluate.</param>
+    /// <param name="rules">The rules to evaluate.</param>
+    /// <param name="catalogue">The current products.</param>
+    /// <param name="now">The time used to check rule expiry.</param>
     public static OffPolicyEstimation Of(
         IReadOnlyList<AnswerSample> samples,
         Placement current,
@@ -90,19 +98,19 @@ internal sealed record OffPolicyEstimation
         var missing = unknown.Select(PlacementSources.NameOf).Where(name => !logged.Contains(name)).ToArray();
         if (usable == 0)
         {
-            return "Last week's answers had no exploration, so nothing can be estimated from them. "
+            return "Last week's responses had no exploration, so nothing can be estimated from them. "
                 + "Set the placement's exploration to 0.05 and try again in a few days.";
         }
 
         if (missing.Length > 0)
         {
-            return $"There are no data for {string.Join(", ", missing)}: only an experiment can tell.";
+            return $"There are no data for {string.Join(", ", missing)}: run an experiment instead.";
         }
 
         if (found.EffectiveSize < FewestEffective)
         {
             return FormattableString.Invariant(
-                $"The data are worth only {found.EffectiveSize:0} positions; {FewestEffective} are needed.");
+                $"The effective sample size is {found.EffectiveSize:0} positions; {FewestEffective} are needed.");
         }
 
         return found.MeanWeight is < LeastSupport or > (1 / LeastSupport)
@@ -125,7 +133,7 @@ internal sealed record OffPolicyEstimation
         }
     }
 
-    // Candidates in the order of the judged placement's lists; those of other lists fall away.
+    // Orders the candidates by the evaluated placement's lists and drops those from other lists.
     private static AnswerSample Reranked(AnswerSample sample, Placement target)
     {
         var order = target.Chain.Append(ListSource.Catalogue).Select(PlacementSources.NameOf).Distinct().ToList();

@@ -4,7 +4,7 @@ using Ecom.Recommendation.Settings;
 
 namespace Ecom.Recommendation.Rules;
 
-/// <summary>A business rule as it is sent and stored. Exactly one of the four effects is stated.</summary>
+/// <summary>The definition of a business rule. Exactly one of the four effects must be provided.</summary>
 /// <example>
 /// {"title": "Promote lamps", "owner": "merchandising", "expiresAt": "2030-12-31T00:00:00Z",
 ///  "when": {"categories": ["Home / Lights"], "stockFrom": 5}, "promote": 0.3}
@@ -14,50 +14,51 @@ internal sealed record RulePlan
 {
     private const int MostValues = 200;
 
-    /// <summary>What it is for, in a few words.</summary>
+    /// <summary>A short description of the rule's purpose.</summary>
     [Required]
     public string Title { get; init; } = string.Empty;
 
-    /// <summary>Who is responsible for it.</summary>
+    /// <summary>The person or team responsible for the rule.</summary>
     [Required]
     public string Owner { get; init; } = string.Empty;
 
-    /// <summary>When it stops by itself.</summary>
+    /// <summary>When the rule expires.</summary>
     [Required]
     public DateTimeOffset? ExpiresAt { get; init; }
 
-    /// <summary>Higher wins where two rules want the same position, or one product twice. Default 0.</summary>
+    /// <summary>The higher priority wins if two rules claim the same position or product. The default is 0.</summary>
     public int Priority { get; init; }
 
-    /// <summary>Placements that it holds at; empty: all.</summary>
+    /// <summary>The placements that the rule applies to. An empty list means all placements.</summary>
     public IReadOnlyList<string> Placements { get; init => field = value ?? []; } = [];
 
-    /// <summary>Products that it is about.</summary>
+    /// <summary>The condition that selects the products.</summary>
     [Required]
     public RuleCondition When { get; init => field = value ?? new(); } = new();
 
-    /// <summary>Position, from 1, that the first matching product takes.</summary>
+    /// <summary>The position, starting at 1, at which the best matching product is pinned.</summary>
     public int? Pin { get; init; }
 
     /// <summary>
-    /// Divides a product's place: 2 brings the tenth to about the fifth, 0.5 the other way. 0.01 to 100.
+    /// The factor that a product's rank is divided by, from 0.01 to 100. A value of 2 moves the tenth product to about
+    /// fifth, and 0.5 does the opposite.
     /// </summary>
     public double? Boost { get; init; }
 
-    /// <summary>Whether matching products are not shown.</summary>
+    /// <summary>Set to true to hide matching products.</summary>
     public bool? Exclude { get; init; }
 
-    /// <summary>Share of the list, above 0 to 1, that matching products get if there are enough.</summary>
+    /// <summary>The share of the list that matching products get if there are enough, from 0.01 to 1.</summary>
     public double? Promote { get; init; }
 
-    /// <summary>The effect by name.</summary>
+    /// <summary>The name of the effect.</summary>
     [JsonIgnore]
     public string Effect =>
         Pin is not null ? "pin" : Boost is not null ? "boost" : Exclude is true ? "exclude" : "promote";
 
-    /// <summary>What is wrong, by JSON path; empty when nothing is.</summary>
-    /// <param name="now">The rule must end after it.</param>
-    /// <param name="placements">Names that there are.</param>
+    /// <summary>Returns the validation errors by JSON path.</summary>
+    /// <param name="now">The current time. The rule must expire after it.</param>
+    /// <param name="placements">The names of the existing placements.</param>
     public Dictionary<string, string[]> Check(DateTimeOffset now, IReadOnlyCollection<string> placements)
     {
         var errors = new Dictionary<string, string[]>();
@@ -80,7 +81,7 @@ internal sealed record RulePlan
         var effects = new object?[] { Pin, Boost, Exclude, Promote }.Count(effect => effect is not null);
         if (effects != 1 || Exclude is false)
         {
-            errors["$"] = ["State exactly one of pin, boost, exclude (true), promote."];
+            errors["$"] = ["Provide exactly one of pin, boost, exclude (true), promote."];
         }
 
         errors.CheckRange("pin", Pin, 1, 200);
@@ -112,7 +113,7 @@ internal sealed record RulePlan
 
         if (When.IsEmpty)
         {
-            errors["when"] = ["State which products: products, brands, categories, price or stock."];
+            errors["when"] = ["Provide a condition: products, brands, categories, price or stock."];
         }
     }
 
@@ -139,7 +140,7 @@ internal sealed record Rule
     /// <summary>The version, which increases with every change.</summary>
     public required int Version { get; init; }
 
-    /// <summary>draft, active or retired.</summary>
+    /// <summary>The state: draft, active or retired.</summary>
     public required string State { get; init; }
 
     public required RulePlan Plan { get; init; }
@@ -148,11 +149,13 @@ internal sealed record Rule
 
     public required DateTimeOffset ChangedAt { get; init; }
 
-    /// <summary>Whether it holds at a moment: expired rules stop by themselves.</summary>
+    /// <summary>Returns whether the rule is active and has not expired at the given time.</summary>
     public bool HoldsAt(DateTimeOffset now) => State == "active" && Plan.ExpiresAt > now;
 }
 
-/// <summary>Which products: every stated condition must hold, one of several values is enough.</summary>
+/// <summary>
+/// Selects products. Every provided condition must match, and a condition matches if any of its values does.
+/// </summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record RuleCondition
 {
@@ -160,25 +163,27 @@ internal sealed record RuleCondition
 
     public IReadOnlyList<string> Brands { get; init => field = value ?? []; } = [];
 
-    /// <summary>A category holds those below it: "Home" holds "Home / Lights".</summary>
+    /// <summary>The categories to match, including their subcategories. "Home" contains "Home / Lights".</summary>
     public IReadOnlyList<string> Categories { get; init => field = value ?? []; } = [];
 
-    /// <summary>Minor units of the base currency, included.</summary>
+    /// <summary>The minimum price (inclusive), in minor units of the base currency.</summary>
     public long? PriceFrom { get; init; }
 
     /// <summary>The highest price, inclusive, in minor units of the base currency.</summary>
     public long? PriceTo { get; init; }
 
-    /// <summary>Units on hand, included; unknown stock fits no bound.</summary>
+    /// <summary>
+    /// The minimum number of units in stock (inclusive). A product with unknown stock matches no stock limit.
+    /// </summary>
     public int? StockFrom { get; init; }
 
     /// <summary>The highest number of units in stock, inclusive.</summary>
     public int? StockTo { get; init; }
 
-    /// <summary>known or anonymous; null: everybody.</summary>
+    /// <summary>The visitors that the rule applies to: known, anonymous, or null for all.</summary>
     public string? Visitor { get; init; }
 
-    /// <summary>Whether it says nothing of products.</summary>
+    /// <summary>Whether there is no condition on products.</summary>
     [JsonIgnore]
     public bool IsEmpty =>
         Products is not { Count: > 0 } && Brands is not { Count: > 0 } && Categories is not { Count: > 0 }

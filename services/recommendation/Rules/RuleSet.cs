@@ -7,15 +7,15 @@ using Ecom.ServiceDefaults.Cleaning;
 namespace Ecom.Recommendation.Rules;
 
 /// <summary>
-/// The rules of one placement, compiled: sets instead of lists, highest priority first. Which of them a product matches
-/// is kept until its master data change: a request looks only at rules that match.
+/// The compiled rules of one placement, highest priority first. The rules that match a product are cached until its
+/// master data changes, so a request only evaluates matching rules.
 /// </summary>
 internal sealed class RuleSet
 {
-    /// <summary>Rules that one placement may have at once: what bounds a request.</summary>
+    /// <summary>The maximum number of rules per placement, which limits the work per request.</summary>
     public const int MostRules = 50;
 
-    // For one rule: a page holds few more.
+    // The maximum number of products selected for one rule. A page rarely shows more.
     private const int MostFound = 10;
 
     private readonly CompiledRule[] _rules;
@@ -32,12 +32,11 @@ internal sealed class RuleSet
 
     public static RuleSet None { get; } = new([]);
 
-    /// <summary>Compiles the rules that hold at a placement.</summary>
-    /// <param name="rules">All rules; those beyond <see cref="MostRules"/> with the lowest priority are left
-    /// out.</param>
+    /// <summary>Compiles the rules that apply to a placement.</summary>
+    /// <param name="rules">All rules. Only the <see cref="MostRules"/> with the highest priority are used.</param>
     /// <param name="placement">The placement.</param>
     /// <param name="shelf">
-    /// All products: what a rule gives a place of its own by category, brand or price is looked for among them.
+    /// All products. Rules that pin by category, brand or price select their products from these.
     /// </param>
     public static RuleSet Of(IEnumerable<Rule> rules, string placement, IReadOnlyList<Product>? shelf = null)
     {
@@ -61,13 +60,17 @@ internal sealed class RuleSet
 
     public bool IsEmpty => _rules.Length == 0;
 
-    /// <summary>Whether what it brings depends on the catalogue, and so on the time of its making.</summary>
+    /// <summary>Whether the products that the rules add depend on the catalogue at the time of compilation.</summary>
     public bool LooksForProducts { get; }
 
-    /// <summary>Products that rules want at a place of their own: candidates though no list may hold them.</summary>
+    /// <summary>
+    /// Returns the products that rules pin or promote. They become candidates even if no list contains them.
+    /// </summary>
     /// <param name="isKnown">Whether the visitor is a known customer.</param>
-    /// <param name="now">Rules that expired before it want nothing.</param>
-    /// <param name="served">Rules that need none of what was found for them: bit r for rule r.</param>
+    /// <param name="now">The current time. Expired rules add no products.</param>
+    /// <param name="served">
+    /// The rules that do not need their selected products, as a bit mask (bit r for rule r).
+    /// </param>
     public IEnumerable<string> Wanted(bool isKnown, DateTimeOffset now, ulong served = 0)
     {
         var left = MostRules;
@@ -85,7 +88,9 @@ internal sealed class RuleSet
         }
     }
 
-    /// <summary>Rules that find a product of theirs among the ranked ones: bit r for rule r.</summary>
+    /// <summary>
+    /// Returns the rules that already match one of the ranked products, as a bit mask (bit r for rule r).
+    /// </summary>
     public ulong ServedBy(ReadOnlySpan<ulong> ranked)
     {
         var served = 0ul;
@@ -100,7 +105,9 @@ internal sealed class RuleSet
         return served;
     }
 
-    /// <summary>Which rules match a product: bit r for rule r, whoever asks and whenever.</summary>
+    /// <summary>
+    /// Returns the rules that match a product, regardless of visitor and time, as a bit mask (bit r for rule r).
+    /// </summary>
     public ulong MatchesOf(RuleCandidate candidate)
     {
         var matches = 0ul;
@@ -112,7 +119,9 @@ internal sealed class RuleSet
         return matches;
     }
 
-    /// <summary>The same, kept for as long as the product's master data stay what they are.</summary>
+    /// <summary>
+    /// Returns the rules that match a product. The result is cached until the product's master data changes.
+    /// </summary>
     public ulong MatchesOf(Product product, ProductFacts facts)
     {
         var all = _matched;
@@ -154,13 +163,17 @@ internal sealed class RuleSet
         return Arrange(matches, isKnown, now, places, pinned);
     }
 
-    /// <summary>Puts the best candidates into an answer, following the rules.</summary>
-    /// <param name="ranked">Candidates, best first; of each the rules that match it.</param>
+    /// <summary>Selects and orders the candidates of a response according to the rules.</summary>
+    /// <param name="ranked">The mask of matching rules for each candidate, best candidate first.</param>
     /// <param name="isKnown">Whether the visitor is a known customer.</param>
-    /// <param name="now">Rules that expired before it do nothing.</param>
-    /// <param name="places">Filled with indexes into <paramref name="ranked"/>; as long as the answer may be.</param>
-    /// <param name="pinned">Set where a rule pins the position; empty, or as long as the places.</param>
-    /// <returns>Products placed.</returns>
+    /// <param name="now">The current time. Expired rules have no effect.</param>
+    /// <param name="places">
+    /// Receives indexes into <paramref name="ranked"/>. Its length is the maximum length of the response.
+    /// </param>
+    /// <param name="pinned">
+    /// Receives true for each pinned position. It is either empty or as long as the places.
+    /// </param>
+    /// <returns>The number of products placed.</returns>
     public int Arrange(
         ReadOnlySpan<ulong> ranked, bool isKnown, DateTimeOffset now, Span<int> places, Span<bool> pinned)
     {
@@ -185,9 +198,7 @@ internal sealed class RuleSet
         return Fill(keys, pins, promoted, share, used, places, pinned);
     }
 
-    /// <summary>
-    /// What each rule says of one product, for people: rule number and effect, highest priority first.
-    /// </summary>
+    /// <summary>Returns the number and effect of each rule that applies to a product, highest priority first.</summary>
     public IEnumerable<RuleVerdict> Explain(RuleCandidate candidate, bool isKnown, DateTimeOffset now) =>
         _rules
             .Where(rule => rule.HoldsFor(isKnown, now) && rule.Matches(candidate))
@@ -226,7 +237,7 @@ internal sealed class RuleSet
         return (holding, pinning);
     }
 
-    // The best product of the rule with the highest priority; a product that is excluded is not pinned either.
+    // A position gets the best product of the rule with the highest priority. Excluded products are never pinned.
     private void Pin(
         ReadOnlySpan<ulong> ranked, ulong pinning, ReadOnlySpan<double> keys, Span<bool> used, Span<int> pins)
     {
@@ -268,7 +279,8 @@ internal sealed class RuleSet
             var chosen = pins[position];
             if (chosen < 0)
             {
-                // In every beginning of the list, so that the share holds for those who see only its top.
+                // Enforced for every prefix of the list, so that the share also applies to visitors who see only the
+                // top.
                 var isDue = promotedSoFar < (int)Math.Floor((share * (position + 1)) + 1e-9);
                 chosen = Next(order, keys, used, isDue ? promoted : default);
                 chosen = chosen < 0 && isDue ? Next(order, keys, used, default) : chosen;
@@ -292,7 +304,7 @@ internal sealed class RuleSet
         return placed;
     }
 
-    // By insertion: keys of boosted products apart, they lie in order. Equal keys keep theirs.
+    // A stable insertion sort, because only the keys of boosted products are out of order.
     private static void Order(ReadOnlySpan<double> keys, Span<int> order)
     {
         for (var at = 0; at < order.Length; at++)
@@ -307,7 +319,7 @@ internal sealed class RuleSet
         }
     }
 
-    // Of all, or of those marked in a span that is not empty.
+    // Returns the next unused candidate. A non-empty mask restricts the choice to the marked ones.
     private static int Next(
         ReadOnlySpan<int> order, ReadOnlySpan<double> keys, ReadOnlySpan<bool> used, ReadOnlySpan<bool> only)
     {
@@ -339,15 +351,15 @@ internal sealed class RuleSet
 
         public RulePlan Plan => rule.Plan;
 
-        /// <summary>Those that it names; of one that names none, the best that were found.</summary>
+        /// <summary>The products that the rule names or, if it names none, the best matches in the catalogue.</summary>
         public IReadOnlyList<string> Products { get; private set; } = rule.Plan.When.Products;
 
         public bool BringsProducts => rule.Plan.Pin is not null || rule.Plan.Promote is not null;
 
-        // A share of the list is taken from what is ranked: looking further would cost each request.
+        // A promoted share is filled from the ranked candidates, because searching further would slow every request.
         public bool LooksForProducts => rule.Plan.Pin is not null && rule.Plan.When.Products.Count == 0;
 
-        /// <summary>Looks for the most popular products that match.</summary>
+        /// <summary>Selects the most popular matching products.</summary>
         public void Find(IEnumerable<Product> shelf, int most) => Products =
         [
             .. shelf.Where(product => product.Facts is { CanBeSold: true, Master: { } master }
@@ -378,12 +390,12 @@ internal sealed class RuleSet
     }
 }
 
-/// <summary>A product that rules judge.</summary>
+/// <summary>A product that rules are evaluated against.</summary>
 /// <param name="ProductId">The product.</param>
-/// <param name="Master">As the catalogue tells; null if it does not.</param>
+/// <param name="Master">The catalogue entry, or null if there is none.</param>
 internal readonly record struct RuleCandidate(string ProductId, CatalogueProduct? Master);
 
-/// <summary>What a rule does to a product.</summary>
+/// <summary>The effect of a rule on a product.</summary>
 internal sealed record RuleVerdict
 {
     /// <summary>The rule's number.</summary>
@@ -392,6 +404,6 @@ internal sealed record RuleVerdict
     /// <summary>The rule's title.</summary>
     public required string Title { get; init; }
 
-    /// <summary>pin, boost, exclude or promote.</summary>
+    /// <summary>The effect: pin, boost, exclude or promote.</summary>
     public required string Effect { get; init; }
 }

@@ -3,36 +3,40 @@ using Ecom.Recommendation.Storage;
 
 namespace Ecom.Recommendation.Rules;
 
-/// <summary>What a rule would have changed in answers that were given.</summary>
+/// <summary>The changes that a rule would have made to logged responses.</summary>
 internal sealed record RuleSimulation
 {
     private const int MostProducts = 20;
     private const int MostExamples = 5;
 
-    /// <summary>Answers of the last week that it was tried on.</summary>
+    /// <summary>The number of last week's responses that the rule was simulated on.</summary>
     public required int Answers { get; init; }
 
-    /// <summary>Answers in which it changes a product or its position.</summary>
+    /// <summary>The number of responses in which the rule changes a product or its position.</summary>
     public required int Changed { get; init; }
 
     /// <summary>The share of responses that change, from 0 to 1.</summary>
     public double ChangedShare => Answers == 0 ? 0 : (double)Changed / Answers;
 
-    /// <summary>Products that come into answers, most often first.</summary>
+    /// <summary>The products that the rule adds to responses, most frequent first.</summary>
     public required IReadOnlyList<ProductCount> Gained { get; init; }
 
-    /// <summary>Products that fall out of answers, most often first.</summary>
+    /// <summary>The products that the rule removes from responses, most frequent first.</summary>
     public required IReadOnlyList<ProductCount> Lost { get; init; }
 
-    /// <summary>Clicks that were made on products that would not have been there.</summary>
+    /// <summary>The number of clicks on products that the rule would have removed.</summary>
     public required int ClicksLost { get; init; }
 
     public required IReadOnlyList<RuleExample> Examples { get; init; }
 
-    /// <summary>Active rules that want the same position, or treat products differently that both match.</summary>
+    /// <summary>
+    /// The active rules that claim the same position or have a different effect on the same products.
+    /// </summary>
     public required IReadOnlyList<string> Conflicts { get; init; }
 
-    /// <summary>Makes each answer with the active rules, then with one more, on the catalogue as it is now.</summary>
+    /// <summary>
+    /// Replays each response on the current catalogue, first with the active rules and then with the given rule added.
+    /// </summary>
     public static RuleSimulation Of(
         Rule rule,
         IReadOnlyList<Rule> active,
@@ -76,7 +80,7 @@ internal sealed record RuleSimulation
         };
     }
 
-    /// <summary>The answer as a set of rules would have made it.</summary>
+    /// <summary>Returns the products that a response would have contained under a set of rules.</summary>
     public static string[] Remake(RuleSet rules, AnswerSample sample, Catalogue catalogue, DateTimeOffset now)
     {
         var wanted = rules.Wanted(sample.IsKnown, now).Where(catalogue.CanBeSold);
@@ -157,7 +161,7 @@ internal sealed record RuleSimulation
     private static string Any(RulePlan plan) => plan.Placements.Count > 0 ? plan.Placements[0] : string.Empty;
 }
 
-/// <summary>A product and in how many answers.</summary>
+/// <summary>A product and the number of responses that it was added to or removed from.</summary>
 internal sealed record ProductCount
 {
     public required string ProductId { get; init; }
@@ -166,7 +170,7 @@ internal sealed record ProductCount
     public required int Answers { get; init; }
 }
 
-/// <summary>An answer before and after.</summary>
+/// <summary>The products of a response without and with the rule.</summary>
 internal sealed record RuleExample
 {
     /// <summary>The id of the response.</summary>

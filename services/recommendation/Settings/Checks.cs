@@ -1,6 +1,6 @@
 namespace Ecom.Recommendation.Settings;
 
-/// <summary>What is checked of whatever merchandisers send: errors by JSON path.</summary>
+/// <summary>Validation helpers for merchandising requests. They collect errors by JSON path.</summary>
 internal static class Checks
 {
     private const int LongestText = 100;
@@ -13,11 +13,11 @@ internal static class Checks
         }
     }
 
-    /// <summary>A value that is not stated is right.</summary>
+    /// <summary>Checks that a value is within a range. A missing value is valid.</summary>
     public static void CheckRange(
         this Dictionary<string, string[]> errors, string path, double? value, double least, double most)
     {
-        // Not a number fails both comparisons.
+        // NaN fails both comparisons.
         if (value is { } given && !(given >= least && given <= most))
         {
             errors[path] = [FormattableString.Invariant($"Must be between {least:0.####} and {most:0.####}.")];

@@ -9,8 +9,8 @@ using Ecom.ServiceDefaults.Jobs;
 namespace Ecom.Recommendation.Settings;
 
 /// <summary>
-/// What merchandisers set, in the memory of each replica: looked for each second by its newest change, taken over as a
-/// whole, so that one request never sees two versions.
+/// Caches the merchandising settings in each replica. It polls for changes every second and replaces the snapshot
+/// atomically, so that a request never sees two versions.
 /// </summary>
 internal sealed class CurrentSettings(
     ChangeStore changes,
@@ -22,17 +22,17 @@ internal sealed class CurrentSettings(
     ILogger<CurrentSettings> logger)
     : Follower("the settings", TimeSpan.FromSeconds(1), logger)
 {
-    // Rules that name no product find others when the catalogue or the demand changes.
+    // Rules that name no product select different ones when the catalogue or the demand changes.
     private static readonly TimeSpan _betweenLooks = TimeSpan.FromMinutes(1);
 
     private volatile SettingsSnapshot _now = SettingsSnapshot.Empty;
     private long _madeAt;
     private bool _sawProducts;
 
-    /// <summary>The settings that hold now.</summary>
+    /// <summary>The current settings.</summary>
     public SettingsSnapshot Now => _now;
 
-    /// <summary>Reads before the first request is answered.</summary>
+    /// <summary>Loads the settings before the first request is served.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         await FollowAsync(cancellationToken);
@@ -83,7 +83,7 @@ internal sealed record SettingsSnapshot
         Rules = FrozenDictionary<string, RuleSet>.Empty,
     };
 
-    /// <summary>Number of the newest change that they hold.</summary>
+    /// <summary>The number of the newest change that the snapshot includes.</summary>
     public required long Change { get; init; }
 
     public required FrozenDictionary<string, Placement> Placements { get; init; }
@@ -94,18 +94,17 @@ internal sealed record SettingsSnapshot
     /// <summary>Active rules by placement.</summary>
     public required FrozenDictionary<string, RuleSet> Rules { get; init; }
 
-    /// <summary>Whether rules bring what they find in the catalogue.</summary>
+    /// <summary>Whether any rule selects products from the catalogue.</summary>
     public bool LooksForProducts =>
         Rules.Values.Any(set => set.LooksForProducts) || Experiments.Values.Any(one => one.LooksForProducts);
 
-    /// <summary>The rules of a placement.</summary>
     public RuleSet RulesOf(string placement) => Rules.GetValueOrDefault(placement, RuleSet.None);
 
-    /// <summary>The arm of a visitor at a placement; null outside experiments.</summary>
+    /// <summary>Returns a visitor's arm at a placement, or null outside experiments.</summary>
     /// <param name="placement">The placement.</param>
-    /// <param name="customerId">The customer; null if not known.</param>
-    /// <param name="anonymousId">The browser; null if not named.</param>
-    /// <param name="unit">Whom the experiment counts; null outside experiments.</param>
+    /// <param name="customerId">The customer ID, or null.</param>
+    /// <param name="anonymousId">The browser ID, or null.</param>
+    /// <param name="unit">The experiment's randomisation unit, or null outside experiments.</param>
     public Arm? ArmOf(Placement placement, string? customerId, string? anonymousId, out long? unit)
     {
         unit = null;
@@ -121,6 +120,6 @@ internal sealed record SettingsSnapshot
     /// <returns>Null for an unknown name.</returns>
     public Placement? Find(string placement) => Placements.GetValueOrDefault(placement);
 
-    /// <summary>All names, sorted, separated by commas: for messages to people.</summary>
+    /// <summary>Returns the sorted, comma-separated placement names for error messages.</summary>
     public string PlacementNames() => string.Join(", ", Placements.Keys.Order(StringComparer.Ordinal));
 }

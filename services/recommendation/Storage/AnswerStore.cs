@@ -9,7 +9,8 @@ using Npgsql;
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>
-/// Announces answers and counts them: tables <c>answer_hours</c>, <c>shown_products</c>. One transaction a batch.
+/// Publishes served responses and counts them in the tables <c>answer_hours</c> and <c>shown_products</c>, with one
+/// transaction per batch.
 /// </summary>
 internal sealed class AnswerStore(
     NpgsqlDataSource database,
@@ -18,14 +19,14 @@ internal sealed class AnswerStore(
     SampleStore samples,
     IOptions<RecommendationOptions> options)
 {
-    // The most that the contract allows.
+    // The maximum that the message contract allows.
     private const int AnswersInMessage = 100;
 
-    // Products that this process knows to be noted for a day; the day before is forgotten with the first of the next.
+    // The products that this process has already recorded for the day. It is cleared when the next day begins.
     private readonly HashSet<(Slice Slice, string Product)> _noted = [];
     private DateOnly _notedDay;
 
-    /// <summary>Only one call at a time. A batch counts once, however often it is tried.</summary>
+    /// <summary>Publishes and counts a batch exactly once, even if it is retried. Calls must not overlap.</summary>
     public async Task AnnounceAsync(Guid batch, IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -35,7 +36,7 @@ internal sealed class AnswerStore(
         _noted.UnionWith(shown);
     }
 
-    /// <summary>Does the same and rolls it back.</summary>
+    /// <summary>Writes a batch and rolls it back, to warm up the code.</summary>
     public async Task RehearseAsync(IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -44,7 +45,7 @@ internal sealed class AnswerStore(
         await transaction.RollbackAsync(cancellation);
     }
 
-    /// <summary>The answers in messages of as many as the contract allows.</summary>
+    /// <summary>Splits responses into messages of the maximum size.</summary>
     internal static IEnumerable<RecommendationsServed> MessagesOf(IEnumerable<ServedAnswer> answers) => answers
         .Select(answer => answer.Message)
         .Chunk(AnswersInMessage)
@@ -76,7 +77,7 @@ internal sealed class AnswerStore(
     private async Task CountAsync(
         NpgsqlConnection connection, IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)
     {
-        // In one order everywhere, so that two replicas never wait for each other in a circle.
+        // Rows are always written in the same order to avoid deadlocks between replicas.
         const string Sql = """
             insert into answer_hours (hour, placement, model_version, experiment, arm, answers, impressions, empty,
                                       degraded, slow)

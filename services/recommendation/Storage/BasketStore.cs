@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Baskets and what is bought together: tables <c>baskets</c> and <c>bought_together</c>.</summary>
+/// <summary>Stores baskets and co-purchase counts in the tables <c>baskets</c> and <c>bought_together</c>.</summary>
 internal sealed class BasketStore(NpgsqlDataSource database)
 {
     private const int DaysKept = 366;
@@ -13,7 +13,7 @@ internal sealed class BasketStore(NpgsqlDataSource database)
     public static Task AddAsync(
         NpgsqlConnection connection, IReadOnlyCollection<Basket> baskets, CancellationToken cancellation)
     {
-        // An array of arrays would have to be rectangular: products are joined by a sign that no id holds.
+        // An array of arrays would have to be rectangular, so products are joined with a character that no ID contains.
         const string Sql = """
             insert into baskets (day, products)
             select day, string_to_array(products, e'\n') from unnest(@Days, @Products) as b(day, products)
@@ -29,7 +29,9 @@ internal sealed class BasketStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <summary>The newest basket, and the newest one that the stored counts know; 0 for none.</summary>
+    /// <summary>
+    /// Returns the numbers of the newest basket and of the newest one in the stored counts. Each is 0 if there is none.
+    /// </summary>
     public async Task<(long Newest, long Counted)> ReadNewestAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -40,11 +42,11 @@ internal sealed class BasketStore(NpgsqlDataSource database)
         return await database.QuerySingleAsync<(long, long)>(Sql, null, cancellation);
     }
 
-    /// <summary>The products of the newest baskets within some days before the newest of all.</summary>
-    /// <param name="days">The days.</param>
-    /// <param name="largest">Baskets with more products are passed over.</param>
-    /// <param name="count">Most baskets.</param>
-    /// <param name="cancellation">Cancels it.</param>
+    /// <summary>Returns the products of the most recent baskets.</summary>
+    /// <param name="days">The number of days to read, ending at the newest basket.</param>
+    /// <param name="largest">The maximum basket size. Larger baskets are skipped.</param>
+    /// <param name="count">The maximum number of baskets.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task<IReadOnlyList<string[]>> ReadBasketsAsync(
         int days, int largest, int count, CancellationToken cancellation)
     {
@@ -70,7 +72,9 @@ internal sealed class BasketStore(NpgsqlDataSource database)
         await database.ExecuteAsync(Sql, new { newestBasket, model }, cancellation);
     }
 
-    /// <summary>The stored counts, if they are not those of a newest basket that the caller knows.</summary>
+    /// <summary>
+    /// Returns the stored counts, or null if the caller already has those for the same newest basket.
+    /// </summary>
     public async Task<(long NewestBasket, byte[] Model)?> ReadTogetherAsync(
         long known, CancellationToken cancellation)
     {
@@ -80,7 +84,7 @@ internal sealed class BasketStore(NpgsqlDataSource database)
         return row is null ? null : (row.NewestBasket, row.Model);
     }
 
-    /// <summary>Deletes baskets that no counting can reach any more, some thousand rows at most.</summary>
+    /// <summary>Deletes baskets that are too old to be counted, a few thousand rows at a time.</summary>
     public async Task PruneAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -108,7 +112,7 @@ internal sealed class BasketStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>An order: its products, each once, and whose it is; null if nobody is known.</summary>
+/// <summary>An order's distinct products and its visitor, which is null if unknown.</summary>
 internal sealed record Basket(string OrderId, string? Visitor, DateOnly Day, IReadOnlyCollection<string> Products)
 {
     public DateTimeOffset PlacedAt { get; init; }

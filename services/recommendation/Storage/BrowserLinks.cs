@@ -7,8 +7,9 @@ using Npgsql;
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>
-/// Hands the history of browsers to its owners. Table <c>identities</c> has each browser's newest sign-in, and its row
-/// is locked during a handover. Messages are written together, each browser and each customer once in a group.
+/// Merges the history of browsers into their owners. The table <c>identities</c> holds each browser's newest sign-in,
+/// and its row is locked during a merge. Messages are written in batches that contain each browser and customer at most
+/// once.
 /// </summary>
 internal sealed class BrowserLinks
 {
@@ -77,7 +78,7 @@ internal sealed class BrowserLinks
             MostMessages, WriteTogetherAsync, link => [KeyOf(link.Browser), KeyOf(link.Customer)]);
     }
 
-    /// <summary>Records a sign-in and hands the browser's history to its owners.</summary>
+    /// <summary>Records a sign-in and merges the browser's history into its owners.</summary>
     /// <returns>The visitors whose history changed.</returns>
     public async Task<IReadOnlyCollection<string>> AddAsync(
         InboxEntry entry, string customerId, string anonymousId, DateTimeOffset at, CancellationToken cancellation)
@@ -87,9 +88,9 @@ internal sealed class BrowserLinks
         return link.Changed;
     }
 
-    /// <summary>Hands over what browsers did before a sign-in that overtook it.</summary>
-    /// <param name="seen">Browsers with the time of what came; customers among them are passed over.</param>
-    /// <param name="cancellation">Ends the work.</param>
+    /// <summary>Merges browser events that happened before a sign-in but arrived after it.</summary>
+    /// <param name="seen">The visitors with the times of their events. Customers are skipped.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     /// <returns>The visitors whose history changed, and the browsers' newest customers.</returns>
     public async Task<IReadOnlyList<string>> HandOverAsync(
         IEnumerable<(string Visitor, DateTimeOffset At)> seen, CancellationToken cancellation)
@@ -122,7 +123,7 @@ internal sealed class BrowserLinks
             return [];
         }
 
-        // An erasure before this has left nothing to hand over; one after it finds the rows.
+        // An earlier erasure has left nothing to merge, and a later one finds the merged rows.
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await ErasureLock.ShareAsync(connection, cancellation);
         string[] browsers = [.. links.Select(link => link.Browser)];

@@ -5,7 +5,9 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>What recommendations need to know of a product: table <c>products</c>. The highest version wins.</summary>
+/// <summary>
+/// Stores the product data that recommendations need in the table <c>products</c>. The highest version wins.
+/// </summary>
 internal sealed class CatalogueStore(NpgsqlDataSource database)
 {
     private const string Between = ", ";
@@ -13,7 +15,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
     private const string IsNews =
         "(excluded.stock is distinct from products.stock or @StockReportedAt > products.told_at)";
 
-    // Locked first, so that what orders took meanwhile is seen.
+    // Locks the row first, so that concurrent orders are taken into account.
     private const string Upsert = $"""
         select from products where product_id = @ProductId for update;
         insert into products (
@@ -65,11 +67,11 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    // Ingestion joins a list of values to one text: a product of the sizes S and M is of each of them.
+    // Ingestion joins multiple values into one string. A product with the sizes S and M must match each of them.
     private static IEnumerable<string> Values(string text) =>
         text.Contains(Between, StringComparison.Ordinal) ? text.Split(Between).Prepend(text) : [text];
 
-    /// <summary>Products changed since a moment of the database's clock, and that clock now.</summary>
+    /// <summary>Returns the products changed since the given database time, and the current database time.</summary>
     public async Task<(IReadOnlyList<CatalogueProduct> Changed, DateTimeOffset Now)> ReadChangedAsync(
         DateTimeOffset since, CancellationToken cancellation)
     {
@@ -89,12 +91,12 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>A product as recommendations see it.</summary>
+/// <summary>The product data that recommendations use.</summary>
 internal sealed record CatalogueProduct
 {
     public required string ProductId { get; init; }
 
-    /// <summary>Grows with each change of the product.</summary>
+    /// <summary>Increases with each change of the product.</summary>
     public required long Version { get; init; }
 
     public required string Name { get; init; }
@@ -110,23 +112,23 @@ internal sealed record CatalogueProduct
     /// <summary>Currency of the price, ISO 4217.</summary>
     public string? Currency { get; init; }
 
-    /// <summary>Units on hand; null is unknown, which is not zero.</summary>
+    /// <summary>The units in stock. Null means unknown, not zero.</summary>
     public int? Stock { get; init; }
 
-    /// <summary>Whether live orders took all of that stock.</summary>
+    /// <summary>Whether live orders have used up that stock.</summary>
     public bool SoldOut { get; init; }
 
     public required bool Active { get; init; }
 
-    /// <summary>From when it is sold, inclusive; null if there is no start.</summary>
+    /// <summary>The start of availability, inclusive; null if there is none.</summary>
     public DateTimeOffset? AvailableFrom { get; init; }
 
-    /// <summary>Until when it is sold, exclusive; null if there is no end.</summary>
+    /// <summary>The end of availability, exclusive; null if there is none.</summary>
     public DateTimeOffset? AvailableUntil { get; init; }
 
-    /// <summary>What else describes it, as "name:value".</summary>
+    /// <summary>Additional attributes, as "name:value".</summary>
     public string[] Attributes { get; init; } = [];
 
-    /// <summary>Whether it may be shown, on the days on which it is sold.</summary>
+    /// <summary>Whether it can be shown, ignoring its availability dates.</summary>
     public bool CanBeSold => Active && Stock is not 0 && !SoldOut;
 }

@@ -4,11 +4,13 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Who changed what merchandisers set, and when: table <c>changes</c>. Its newest number is the version that
-/// replicas look for.</summary>
+/// <summary>
+/// The audit log of merchandising changes in the table <c>changes</c>. Replicas poll its newest number to detect
+/// changes.
+/// </summary>
 internal sealed class ChangeStore(NpgsqlDataSource database)
 {
-    /// <summary>Takes the lock that puts all changes in one order; it lasts until the transaction ends.</summary>
+    /// <summary>Acquires the lock that serialises all changes. It is held until the transaction ends.</summary>
     public static Task LockAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
         connection.ExecuteAsync("select pg_advisory_xact_lock(hashtext('changes'))", null, cancellation);
 
@@ -85,24 +87,24 @@ internal sealed class ChangeStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>One change.</summary>
+/// <summary>An entry in the change history.</summary>
 internal sealed record Change
 {
-    /// <summary>placement, rule or experiment.</summary>
+    /// <summary>The kind of subject: placement, rule or experiment.</summary>
     public required string Kind { get; init; }
 
     public required string Subject { get; init; }
 
-    /// <summary>Version that the subject has since.</summary>
+    /// <summary>The subject's version after the change.</summary>
     public required int Version { get; init; }
 
-    /// <summary>set, deleted, activated….</summary>
+    /// <summary>The action, such as set, deleted or activated.</summary>
     public required string Action { get; init; }
 
-    /// <summary>The subject as it is since; null when it was deleted.</summary>
+    /// <summary>The subject after the change, or null if it was deleted.</summary>
     public JsonElement? Body { get; init; }
 
-    /// <summary>Client name of the key, or the part of the service that did it.</summary>
+    /// <summary>The client name of the API key, or the service component that made the change.</summary>
     public required string ChangedBy { get; init; }
 
     public required DateTimeOffset ChangedAt { get; init; }

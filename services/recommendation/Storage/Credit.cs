@@ -2,7 +2,7 @@ using Ecom.Recommendation.Outcomes;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>What an event is worth to an answer.</summary>
+/// <summary>The outcomes that an event credits to a response.</summary>
 internal sealed record Credit
 {
     public required AnswerId Answer { get; init; }

@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Experiments and their states: table <c>experiments</c>.</summary>
+/// <summary>Stores experiments and their states in the table <c>experiments</c>.</summary>
 internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider clock)
 {
     private const string Columns = """
@@ -25,7 +25,7 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider cl
         (await ReadAsync("where name = @name", new { name }, cancellation)).SingleOrDefault();
 
     /// <summary>Adds or changes a draft.</summary>
-    /// <returns>False when the experiment runs or ran: visitors would change arms under it.</returns>
+    /// <returns>False if the experiment has already started, because visitors would change arms.</returns>
     public async Task<bool> PutDraftAsync(
         string name, ExperimentPlan plan, string who, CancellationToken cancellation)
     {
@@ -45,7 +45,9 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, TimeProvider cl
 
     /// <summary>Starts a draft.</summary>
     /// <returns>False when it is not a draft.</returns>
-    /// <exception cref="PostgresException">Unique violation: another one runs on the placement.</exception>
+    /// <exception cref="PostgresException">
+    /// A unique violation, if another experiment is running on the placement.
+    /// </exception>
     public Task<bool> StartAsync(string name, string who, CancellationToken cancellation)
     {
         const string Sql = """

@@ -6,14 +6,16 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Who was shown which arm, and what they did within the window: table <c>exposures</c>.</summary>
+/// <summary>
+/// Stores which arm each visitor was shown, and their outcomes within the window, in the table <c>exposures</c>.
+/// </summary>
 internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
 {
-    /// <summary>Counts answers within experiments, in the connection's transaction.</summary>
+    /// <summary>Counts the responses that belong to experiments, in the connection's transaction.</summary>
     public async Task AddAsync(
         NpgsqlConnection connection, IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)
     {
-        // An experiment that was deleted meanwhile counts no more.
+        // Experiments that were deleted in the meantime are ignored.
         const string Sql = """
             insert into exposures (experiment, unit, arm, first_at, answers)
             select given.* from unnest(@Experiments, @Units, @Arms, @Times, @Answers)
@@ -53,8 +55,8 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
 
     /// <summary>Adds outcomes that fall into their visitor's window, in the connection's transaction.</summary>
     /// <remarks>
-    /// Answers are stored a moment after they are given, so a click can come first. Its row has no answers, and counts
-    /// once the answer has said which arm it was.
+    /// Responses are stored shortly after they are served, so a click can arrive first. Its row then has no responses,
+    /// and it counts once the response has set the arm.
     /// </remarks>
     public static Task CreditAsync(
         NpgsqlConnection connection, IReadOnlyCollection<Credit> credits, CancellationToken cancellation)
@@ -95,10 +97,10 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
                 cancellation);
     }
 
-    /// <summary>What was counted of each arm; an arm without visitors counts zero.</summary>
+    /// <summary>Returns the counters of each arm. An arm without visitors has zeros.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="now">Visitors whose window ended before it are measured.</param>
-    /// <param name="cancellation">Cancels it.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task<IReadOnlyList<ArmCounts>> CountAsync(
         Experiment experiment, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -143,7 +145,7 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
             cancellation);
     }
 
-    /// <summary>Forgets visitors.</summary>
+    /// <summary>Erases the visitors' exposures.</summary>
     public async Task EraseAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation)
     {
         await database.ExecuteAsync(

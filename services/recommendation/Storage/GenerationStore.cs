@@ -7,7 +7,9 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Full sets of lists and which one is served: table <c>generations</c>.</summary>
+/// <summary>
+/// Stores the generations (full sets of lists) and which one is served, in the table <c>generations</c>.
+/// </summary>
 internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
 {
     private const string Columns = """
@@ -18,8 +20,8 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
         """;
 
     /// <summary>
-    /// Notes which version is wanted, and that lists of other versions no longer are; a promotion older than the newest
-    /// one changes nothing. Lists of that version that are still kept serve at once: a roll back takes seconds.
+    /// Requests lists for a promoted version and supersedes other pending requests. An outdated promotion is ignored.
+    /// If lists of that version are still retained, they are served immediately, so a rollback takes seconds.
     /// </summary>
     public async Task RequestAsync(InboxEntry message, ModelPromoted promoted, CancellationToken cancellation)
     {
@@ -44,8 +46,8 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>Asks for the current model's lists to be rebuilt.</summary>
-    /// <returns>False if no model is current, or if a generation waits already.</returns>
+    /// <summary>Requests a rebuild of the current model's lists.</summary>
+    /// <returns>False if there is no current model or a generation is already pending.</returns>
     public async Task<bool> RequestRefreshAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -63,7 +65,7 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
     public Task<Generation?> ReadCurrentAsync(CancellationToken cancellation) =>
         ReadFirstAsync("where state = 'current'", cancellation);
 
-    /// <summary>The generation that is to be made; null if none is wanted.</summary>
+    /// <summary>Returns the generation to build, or null if none is requested.</summary>
     public Task<Generation?> ReadWantedAsync(CancellationToken cancellation) =>
         ReadFirstAsync("where state in ('pending', 'running') order by generation desc", cancellation);
 
@@ -74,7 +76,7 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
             Columns + " order by generation desc limit @count", new { count }, cancellation);
     }
 
-    /// <summary>Begins a wanted generation, or begins it again, in an epoch of Redis.</summary>
+    /// <summary>Starts or restarts building a requested generation in the given Redis epoch.</summary>
     public async Task<Generation> StartAsync(Generation wanted, string epoch, CancellationToken cancellation)
     {
         const string Sql = """
@@ -86,14 +88,14 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
         return wanted with { Epoch = epoch, CustomerCursor = "", Customers = 0, Products = 0, Visitors = null };
     }
 
-    /// <summary>Notes that a generation lacks nothing in a new epoch of Redis.</summary>
+    /// <summary>Records that a generation is complete in a new Redis epoch.</summary>
     public Task MarkWholeAsync(long generation, string epoch, CancellationToken cancellation) => database.ExecuteAsync(
         "update generations set epoch = @epoch where generation = @generation",
         new { generation, epoch },
         cancellation);
 
-    /// <summary>Saves how far the lists of customers are, so that another replica can continue from there.</summary>
-    /// <returns>False when the generation is no longer wanted: stop.</returns>
+    /// <summary>Saves the progress of a build, so that another replica can resume it.</summary>
+    /// <returns>False if the generation is no longer requested and the build must stop.</returns>
     public async Task<bool> SaveProgressAsync(Generation made, CancellationToken cancellation)
     {
         const string Sql = """
@@ -114,8 +116,8 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
             cancellation);
     }
 
-    /// <summary>Makes a finished generation the one that is served, and announces it.</summary>
-    /// <returns>False when it is no longer wanted: another one serves.</returns>
+    /// <summary>Switches to a finished generation and publishes the change.</summary>
+    /// <returns>False if the generation has been superseded.</returns>
     public async Task<bool> SwitchAsync(long generation, DateTimeOffset now, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -135,7 +137,8 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
     }
 
     /// <summary>
-    /// Superseded generations, and those beyond the two kept for a roll back; marked as dropped: delete their lists.
+    /// Marks superseded generations, and those beyond the two retained for rollback, as dropped. The caller must delete
+    /// the lists of the returned generations.
     /// </summary>
     public async Task<IReadOnlyList<long>> DropOldAsync(CancellationToken cancellation)
     {
@@ -175,7 +178,7 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
         await outbox.AddAsync(connection, [new OutboxMessage(Guid.CreateVersion7(), refreshed)], cancellation);
     }
 
-    // Lists of the version serve already, are kept and serve again, or have to be made.
+    // The version's lists are either served already, retained and served again, or must be built.
     private async Task WantAsync(NpgsqlConnection connection, ModelPromoted promoted, CancellationToken cancellation)
     {
         const string Mark = "update generations set promoted_at = @PromotedAt where generation = @Number";
@@ -225,7 +228,7 @@ internal sealed class GenerationStore(NpgsqlDataSource database, Outbox outbox)
 /// <summary>One full set of lists.</summary>
 internal sealed record Generation
 {
-    /// <summary>Number, growing.</summary>
+    /// <summary>The sequential number of the generation.</summary>
     [System.Text.Json.Serialization.JsonPropertyName("generation")]
     public required long Number { get; init; }
 
@@ -240,7 +243,7 @@ internal sealed record Generation
 
     public required string State { get; init; }
 
-    /// <summary>Last customer whose list is written.</summary>
+    /// <summary>The last visitor whose list has been written.</summary>
     public required string CustomerCursor { get; init; }
 
     /// <summary>The number of customer lists written.</summary>
@@ -259,11 +262,11 @@ internal sealed record Generation
 
     public string? Error { get; init; }
 
-    /// <summary>What the model learnt that kinds of event count, as JSON; null if it learnt none.</summary>
+    /// <summary>The model's learnt weights of the event kinds as JSON, or null if it has none.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public string? EventWeights { get; init; }
 
-    /// <summary>The epoch of Redis that the lists were begun or repaired in; null before that.</summary>
+    /// <summary>The Redis epoch in which the lists were started or repaired, or null before that.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public string? Epoch { get; init; }
 }

@@ -4,19 +4,19 @@ using StackExchange.Redis;
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>
-/// Visitors whose imported history is in the tables, but not yet in the values that answers are made of.
+/// Tracks visitors whose imported history is in the database but not yet in the Redis values that responses use.
 /// </summary>
 /// <remarks>
-/// They are in Redis next to those values, and are lost and restored with them. Visitors who are taken lie apart from
-/// those who come, so that nothing that happens meanwhile is forgotten.
+/// They are stored in Redis next to those values, so they are lost and restored together. Visitors being processed are
+/// in a separate set from new arrivals, so that no concurrent update is missed.
 /// </remarks>
 internal sealed class ImportedVisitors(IConnectionMultiplexer redis, RecentWrites recent, TimeProvider clock)
 {
-    // One hash tag: a cluster renames within a slot only.
+    // The keys share a hash tag, because a cluster can only rename within a slot.
     private const string WaitingKey = "recommendation:{imported}:waiting";
     private const string TakenKey = "recommendation:{imported}:taken";
 
-    /// <summary>Notes visitors; what was imported of them must be in the tables.</summary>
+    /// <summary>Adds visitors. Their imported history must already be in the database.</summary>
     public async Task AddAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation)
     {
         if (visitors.Count > 0)
@@ -30,8 +30,8 @@ internal sealed class ImportedVisitors(IConnectionMultiplexer redis, RecentWrite
     }
 
     /// <summary>
-    /// Takes all who wait, once nobody came for a while, or one of them has waited for long; not before all who were
-    /// taken earlier are removed.
+    /// Moves all waiting visitors to the processing set once none has arrived for a while or one has waited too long.
+    /// It does nothing until the previous set has been processed.
     /// </summary>
     public async Task TakeAsync(TimeSpan quiet, TimeSpan longest)
     {
@@ -46,14 +46,14 @@ internal sealed class ImportedVisitors(IConnectionMultiplexer redis, RecentWrite
         }
     }
 
-    /// <summary>Some of those who are taken; empty when there are none.</summary>
+    /// <summary>Returns a batch from the processing set, which is empty when the set is done.</summary>
     public async Task<IReadOnlyCollection<string>> ReadTakenAsync(int count) =>
         (await redis.GetDatabase().SortedSetRangeByRankAsync(TakenKey, 0, count - 1)).ToStringArray()!;
 
-    /// <summary>Removes visitors whose values are made.</summary>
+    /// <summary>Removes visitors whose values have been built.</summary>
     public Task RemoveTakenAsync(IReadOnlyCollection<string> visitors) => RemoveAsync(TakenKey, visitors);
 
-    /// <summary>Forgets visitors who are erased.</summary>
+    /// <summary>Removes erased visitors.</summary>
     public async Task EraseAsync(IReadOnlyCollection<string> visitors)
     {
         await RemoveAsync(WaitingKey, visitors);

@@ -7,12 +7,12 @@ using StackExchange.Redis;
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>
-/// Everything that an answer needs, in Redis as plain string values: lists of a generation, what each visitor bought,
-/// hid and carries, popular products. One round trip reads a request's values.
+/// Stores everything that a response needs as plain Redis strings: the lists of a generation, each visitor's state and
+/// the popular products. One round trip reads a request's values.
 /// </summary>
 /// <remarks>
-/// Lists of customers have no time to live: they are replaced by the next generation and deleted with their own.
-/// A visitor's values share a hash tag, so that a cluster reads them together.
+/// Customers' lists have no time to live. They are replaced by the next generation and deleted with their own. A
+/// visitor's values share a hash tag, so that a cluster can read them together.
 /// </remarks>
 internal sealed partial class ListStore(
     IConnectionMultiplexer redis,
@@ -21,7 +21,7 @@ internal sealed partial class ListStore(
     TimeProvider clock,
     ILogger<ListStore> logger)
 {
-    /// <summary>Pattern of the prefixes of all keys about a visitor: the state, and the lists.</summary>
+    /// <summary>The pattern that matches the prefixes of a visitor's state and list keys.</summary>
     public const string VisitorPrefixes = "recommendation:[lv]is*:";
 
     private const string StatePrefix = "recommendation:visitor:";
@@ -32,7 +32,7 @@ internal sealed partial class ListStore(
     private const int MostKeptVisitors = 8_192;
     private const int WritesAtOnce = 500;
 
-    // A value made with a lower ticket never replaces one made with a higher: it has seen less.
+    // A value with a lower sequence number never replaces one with a higher number, because it is based on older data.
     private const string SetIfNewer = """
         local old = redis.call('GETRANGE', KEYS[1], 1, 8)
         if #old == 8 and struct.unpack('<i8', old) > tonumber(ARGV[2]) then return 0 end
@@ -41,18 +41,20 @@ internal sealed partial class ListStore(
         return 1
         """;
 
-    // A Redis that hangs is left alone for a while.
+    // How long an unresponsive Redis is bypassed.
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500);
 
-    // Direct-mapped by the visitor's hash: what was read last, for when Redis is down.
+    // The last values read, direct-mapped by the visitor's hash. They are used while Redis is unavailable.
     private readonly VisitorValues?[] _lastKnown = new VisitorValues?[MostKeptVisitors];
     private long _awayUntil;
 
-    /// <summary>Reads what one answer needs.</summary>
-    /// <param name="model">What is served; null reads no lists.</param>
-    /// <param name="visitor">Whose; null for nobody.</param>
-    /// <param name="anchors">Positions in the model of products whose similar ones are wanted.</param>
-    /// <returns>Never throws for Redis: values may be the last known ones, or missing.</returns>
+    /// <summary>Reads the values that one response needs.</summary>
+    /// <param name="model">The served model, or null to read no lists.</param>
+    /// <param name="visitor">The visitor, or null if there is none.</param>
+    /// <param name="anchors">The model positions of the products whose similar products are needed.</param>
+    /// <returns>
+    /// The values. If Redis fails, they are the last known ones or missing, and no exception is thrown.
+    /// </returns>
     public ValueTask<VisitorValues> ReadAsync(ServedModel? model, string? visitor, IReadOnlyList<int> anchors)
     {
         var isMissing = false;
@@ -66,13 +68,13 @@ internal sealed partial class ListStore(
             return new(redis.IsConnected ? VisitorValues.Nobody : VisitorValues.NobodyAway);
         }
 
-        // Without a connection a command would wait for one until its time is out.
+        // Without a connection, a command would wait until it times out.
         return redis.IsConnected && !IsLeftAlone()
             ? ReadConnectedAsync(model, visitor, isMissing ? anchors : [])
             : new(LastKnownOf(visitor));
     }
 
-    /// <summary>What everybody can be shown: empty lists, and null for segments, where Redis has none.</summary>
+    /// <summary>Reads the shared lists. Missing lists are empty, and missing segments are null.</summary>
     public async Task<PopularValues> ReadPopularAsync()
     {
         if (!redis.IsConnected)
@@ -94,7 +96,7 @@ internal sealed partial class ListStore(
     public Task WriteListsAsync(long generation, IEnumerable<VisitorValue> lists) =>
         WriteIfNewerAsync(lists.Select(list => (ListPrefix(generation) + list.Visitor + "}", list)));
 
-    /// <summary>Writes what visitors bought, hid and carry, and their segment, unless it is known newer.</summary>
+    /// <summary>Writes the visitors' states, unless newer ones are already stored.</summary>
     public Task WriteStatesAsync(IEnumerable<VisitorValue> states) =>
         WriteIfNewerAsync(states.Select(state => (StateKey(state.Visitor), state)));
 
@@ -107,7 +109,7 @@ internal sealed partial class ListStore(
     public Task WriteSegmentsAsync(IReadOnlyCollection<SegmentItems> segments) =>
         WriteAsync([(SegmentsKey, ListCodec.Encode(segments))]);
 
-    /// <summary>Deletes the lists of generations that are no longer kept, in one pass over all keys.</summary>
+    /// <summary>Deletes the lists of dropped generations in one scan over all keys.</summary>
     public async Task DeleteAsync(IEnumerable<long> generations, CancellationToken cancellation)
     {
         using var span = RedisSpans.Start("SCAN and UNLINK");
@@ -141,7 +143,7 @@ internal sealed partial class ListStore(
         }
     }
 
-    // Once Redis has failed, no request waits for it: a separate task finds out when it is back.
+    // After Redis has failed, no request waits for it. A separate task detects when it is available again.
     private bool IsLeftAlone()
     {
         var until = Volatile.Read(ref _awayUntil);
@@ -223,12 +225,12 @@ internal sealed partial class ListStore(
             .ToArray();
         foreach (var (at, value) in (await Task.WhenAll(reads)).Index())
         {
-            // What is absent is not remembered as missing: it may be lost and rebuilt.
+            // A missing value is not cached, because it may have been lost and be rebuilt later.
             model.Similar[missing[at]] = (byte[]?)value;
         }
     }
 
-    // What is the same already stays: objects that live on are what collections of garbage cost by.
+    // An unchanged entry is not replaced, because long-lived objects make garbage collection expensive.
     private void Keep(VisitorValues found)
     {
         ref var kept = ref _lastKnown[PlaceOf(found.Visitor!)];
@@ -270,7 +272,7 @@ internal sealed partial class ListStore(
         await Task.WhenAll(values.Select(value => redis.GetDatabase().StringSetAsync(value.Key, value.Value)));
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Redis cannot be read, answers are degraded: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Redis cannot be read, responses are degraded: {Reason}")]
     private partial void LogAway(string reason);
 
     private static int PlaceOf(string visitor) => (int)(IdHash.Of(visitor) % MostKeptVisitors);
@@ -284,13 +286,13 @@ internal sealed partial class ListStore(
     private static string StateKey(string visitor) => StatePrefix + "{" + visitor + "}";
 }
 
-/// <summary>What Redis holds about one visitor.</summary>
+/// <summary>The values that Redis holds for one visitor.</summary>
 internal sealed record VisitorValues
 {
-    /// <summary>Nobody is named.</summary>
+    /// <summary>The values for a request without a visitor.</summary>
     public static VisitorValues Nobody { get; } = new();
 
-    /// <summary>Redis is down, and nothing is known of the visitor.</summary>
+    /// <summary>The values when Redis is unavailable and nothing is cached for the visitor.</summary>
     public static VisitorValues NobodyAway { get; } = new() { IsAway = true };
 
     public string? Visitor { get; init; }
@@ -304,20 +306,22 @@ internal sealed record VisitorValues
     /// <summary>A <see cref="VisitorState"/>; null if there is none.</summary>
     public byte[]? State { get; init; }
 
-    /// <summary>Whether Redis cannot be read: the values are the last known ones, or missing.</summary>
+    /// <summary>Whether Redis is unavailable, so that the values are the last known ones or missing.</summary>
     public bool IsAway { get; init; }
 }
 
-/// <summary>What Redis holds for everybody.</summary>
+/// <summary>The lists in Redis that all visitors share.</summary>
 /// <param name="Popular">The most popular products.</param>
-/// <param name="Trending">Products that are wanted more than usual.</param>
-/// <param name="Segments">What is popular in each segment; null if Redis does not tell.</param>
+/// <param name="Trending">The products in higher demand than usual.</param>
+/// <param name="Segments">The popular products of each segment, or null if Redis has none.</param>
 internal sealed record PopularValues(
     IReadOnlyList<ListItem> Popular, IReadOnlyList<ListItem> Trending, IReadOnlyList<SegmentItems>? Segments);
 
-/// <summary>A value to write about a visitor.</summary>
-/// <param name="Visitor">Whose.</param>
-/// <param name="Ticket">What it was made with.</param>
+/// <summary>A value to write for a visitor.</summary>
+/// <param name="Visitor">The visitor's key.</param>
+/// <param name="Ticket">The sequence number of the data that the value was built from.</param>
 /// <param name="Value">The value.</param>
-/// <param name="Lifetime">How long it lives; null for ever with customers, as a session with browsers.</param>
+/// <param name="Lifetime">
+/// The time to live. Null means no expiry for customers and the session lifetime for browsers.
+/// </param>
 internal sealed record VisitorValue(string Visitor, long Ticket, byte[] Value, TimeSpan? Lifetime = null);

@@ -7,15 +7,15 @@ using Npgsql;
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>
-/// Reads the outcomes of answers; announces the quality of models from it: table <c>measurements</c>.
+/// Reads the outcomes of responses and publishes model quality, which is tracked in the table <c>measurements</c>.
 /// </summary>
 internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
 {
-    /// <summary>Numbers by day of the answer and slice, oldest day first.</summary>
+    /// <summary>Returns the metrics by response day and slice, oldest day first.</summary>
     /// <param name="from">First day.</param>
-    /// <param name="to">Last day, included.</param>
+    /// <param name="to">Last day, inclusive.</param>
     /// <param name="placement">One placement; null for all.</param>
-    /// <param name="cancellation">Cancels it.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task<IReadOnlyList<PlacementDay>> ReadDaysAsync(
         DateOnly from, DateOnly to, string? placement, CancellationToken cancellation)
     {
@@ -56,13 +56,13 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
     }
 
     /// <summary>
-    /// Announces each model's click-through rate over the hours since its last measurement, once they hold enough
-    /// answers or a day has gone by.
+    /// Publishes each model's click-through rate for the hours since its last measurement, once they contain enough
+    /// responses or a day has passed.
     /// </summary>
-    /// <param name="until">End of the last hour whose clicks have come in.</param>
-    /// <param name="fewest">Answers that make a measurement before a day has gone by.</param>
-    /// <param name="cancellation">Cancels it.</param>
-    /// <returns>Measurements announced.</returns>
+    /// <param name="until">The end of the last hour whose clicks have arrived.</param>
+    /// <param name="fewest">The minimum number of responses for a measurement before a day has passed.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <returns>The number of measurements published.</returns>
     public async Task<int> MeasureAsync(DateTimeOffset until, int fewest, CancellationToken cancellation)
     {
         const string Open = """

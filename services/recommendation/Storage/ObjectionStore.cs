@@ -7,7 +7,7 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Who objects to profiling: table <c>profiling_consents</c>.</summary>
+/// <summary>Stores objections to profiling in the table <c>profiling_consents</c>.</summary>
 internal sealed class ObjectionStore
 {
     private const int MaxMessages = 256;
@@ -25,13 +25,15 @@ internal sealed class ObjectionStore
 
     public static bool IsAboutProfiling(Consent consent) => consent.Purpose == "profiling";
 
-    /// <summary>Stores what a message says about profiling. Repeats and the order of messages do not matter.</summary>
+    /// <summary>Stores a message's profiling consents. Duplicates and message order do not affect the result.</summary>
     public Task RecordAsync(CustomerIdentified message, CancellationToken cancellation) => Task.WhenAll(
         message.Consents.Where(IsAboutProfiling)
             .Select(consent => _groups.WriteAsync((message.CustomerId, consent), cancellation)));
 
-    /// <summary>Visitors whose objection may have changed. A browser follows whoever signed in last.</summary>
-    /// <param name="since">A time of the database's clock; null reads all who object.</param>
+    /// <summary>
+    /// Returns the visitors whose objection may have changed. A browser inherits from the customer who signed in last.
+    /// </summary>
+    /// <param name="since">A database time, or null to read all visitors who object.</param>
     /// <param name="cancellation">Cancels the query.</param>
     public async Task<(IEnumerable<(string Visitor, bool Objects)> Changes, DateTime Now)> ReadChangesAsync(
         DateTime? since, CancellationToken cancellation)

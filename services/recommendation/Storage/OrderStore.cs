@@ -4,23 +4,23 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Takes cancelled orders back: table <c>bought_orders</c>.</summary>
+/// <summary>Tracks orders in the table <c>bought_orders</c>, so that cancelled ones can be reversed.</summary>
 internal sealed class OrderStore(NpgsqlDataSource database)
 {
     private const int DaysKept = 90;
 
-    // Until then a cancelled order is taken off what is popular.
+    // A cancelled order is subtracted from popularity for this long.
     private const int DaysCancelledKept = PopularityStore.DaysKept;
     private const int RowsAtOnce = 5_000;
 
     /// <summary>
-    /// Notes orders within the transaction that records what was bought with them; one that was cancelled before it
-    /// arrived is taken back at once.
+    /// Records orders in the transaction that records their purchases. An order that was cancelled before it arrived is
+    /// reversed immediately.
     /// </summary>
     public static async Task AddAsync(
         NpgsqlConnection connection, IReadOnlyCollection<Basket> baskets, CancellationToken cancellation)
     {
-        // An array of arrays would have to be rectangular: products are joined by a sign that no id holds.
+        // An array of arrays would have to be rectangular, so products are joined with a character that no ID contains.
         const string Sql = """
             insert into bought_orders (order_id, visitor, products, day, placed_at)
             select order_id, visitor, string_to_array(products, e'\n'), day, placed_at
@@ -57,8 +57,8 @@ internal sealed class OrderStore(NpgsqlDataSource database)
         }
     }
 
-    /// <summary>Takes an order back, now or when it arrives.</summary>
-    /// <returns>Whose it was; null if nobody is known.</returns>
+    /// <summary>Reverses an order, either now or when it arrives.</summary>
+    /// <returns>The order's visitor, or null if unknown.</returns>
     public async Task<string?> CancelAsync(InboxEntry message, string orderId, CancellationToken cancellation)
     {
         const string Sql = """
@@ -83,7 +83,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
             "select visitor from bought_orders where order_id = @orderId", new { orderId }, cancellation);
     }
 
-    /// <summary>Forgets orders that are too old to be cancelled, some thousand at most.</summary>
+    /// <summary>Deletes orders that are too old to be cancelled, a few thousand at a time.</summary>
     public async Task PruneAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -103,7 +103,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
         await database.ExecuteAsync(Sql, new { DaysKept, DaysCancelledKept, RowsAtOnce }, cancellation);
     }
 
-    // What another order of the same visitor has stays bought. Rows are taken in key order, as by all who write them.
+    // A product in another order of the same visitor stays purchased. Rows are locked in key order, as in all writers.
     private static Task TakeBackAsync(NpgsqlConnection connection, string[] orders, CancellationToken cancellation)
     {
         const string Sql = """

@@ -4,11 +4,13 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>What events are worth to which answers; the SQL of <see cref="OutcomeStore"/>'s transaction.</summary>
+/// <summary>
+/// Attributes events to responses. It contains the SQL for the transaction of <see cref="OutcomeStore"/>.
+/// </summary>
 internal static class OutcomeAttribution
 {
-    // First the few reactions of the visitor, by indexes: that takes an array of browsers, not a subquery.
-    // Only then the times: otherwise the server reads the reactions of all visitors within the window.
+    // Selects the visitor's few interactions by index first, which needs an array of browsers rather than a subquery.
+    // Filtering by time first would make the server read all visitors' interactions in the window.
     private const string LastReaction = """
         select event.kind, event.amount, event.at, touch.answer_id, touch.product_id, touch.carted
         from unnest(@Kinds, @Products, @Customers, @Browsers, @Amounts, @Times)
@@ -30,7 +32,7 @@ internal static class OutcomeAttribution
             limit 1) touch
         """;
 
-    // A cart counts once for the product of an answer.
+    // A cart addition counts once per response and product.
     private const string Carted = """
         update answer_touches set carted = true
         from unnest(@Answers, @Products) as found (answer_id, product_id)
@@ -38,8 +40,8 @@ internal static class OutcomeAttribution
         """;
 
     /// <summary>
-    /// Finds the answer of carts and orders that name none: the last one whose product the same visitor, as customer
-    /// or as a browser of theirs, reacted to within the window before.
+    /// Attributes carts and orders that carry no response ID. They are credited to the last response whose product the
+    /// same customer, or one of their browsers, interacted with within the window.
     /// </summary>
     public static async Task<IReadOnlyList<Credit>> AttributeAsync(
         NpgsqlConnection connection,
@@ -81,7 +83,7 @@ internal static class OutcomeAttribution
         return [.. carts.Concat(rows.Where(row => row.Kind != "cart")).Select(ToCredit)];
     }
 
-    /// <summary>Adds credits to the numbers of the hour that the answer was given in.</summary>
+    /// <summary>Adds credits to the metrics of the hour in which the response was served.</summary>
     public static Task CreditAsync(
         NpgsqlConnection connection, IReadOnlyCollection<Credit> credits, CancellationToken cancellation)
     {

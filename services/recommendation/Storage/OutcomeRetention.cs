@@ -4,11 +4,11 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Deletes what outcomes no longer need, in portions.</summary>
+/// <summary>Deletes expired outcome data in batches.</summary>
 internal sealed class OutcomeRetention(
     NpgsqlDataSource database, IOptions<RecommendationOptions> options, TimeProvider clock)
 {
-    /// <summary>How long after its window an event may be redelivered and is still known.</summary>
+    /// <summary>How long after its attribution window a redelivered event is still recognised as a duplicate.</summary>
     public static readonly TimeSpan Redelivery = TimeSpan.FromDays(7);
 
     private const int AtOnce = 5_000;

@@ -7,11 +7,11 @@ using Npgsql;
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>
-/// Events that may be outcomes, and what they are attributed to: tables <c>outcome_events</c>, <c>answer_touches</c>.
+/// Stores potential outcomes and their attribution in the tables <c>outcome_events</c> and <c>answer_touches</c>.
 /// </summary>
 /// <remarks>
-/// Consumers only note events, each once by its id; one replica at a time counts them a little later. So a click that
-/// overtakes nothing and an order that overtakes its click give the same numbers.
+/// Consumers only record events, deduplicated by ID. One replica at a time counts them shortly afterwards, so the
+/// metrics are the same whether a click or its order arrives first.
 /// </remarks>
 internal sealed class OutcomeStore(
     NpgsqlDataSource database,
@@ -21,7 +21,7 @@ internal sealed class OutcomeStore(
 {
     private const int AtOnce = 2_000;
 
-    // Notes reactions, and tells of each what was not known before.
+    // Records the interactions and returns which of them are new.
     private const string Note = """
         with incoming as (
             select answer_id, product_id, max(customer_id) as customer_id, max(anonymous_id) as anonymous_id,
@@ -50,7 +50,7 @@ internal sealed class OutcomeStore(
         left join before using (answer_id, product_id)
         """;
 
-    /// <summary>Notes events; one that is there already changes nothing.</summary>
+    /// <summary>Records events. Duplicates are ignored.</summary>
     public async Task RecordAsync(IReadOnlyList<OutcomeEvent> events, CancellationToken cancellation)
     {
         const string Sql = """
@@ -63,7 +63,7 @@ internal sealed class OutcomeStore(
             on conflict do nothing
             """;
 
-        // What is older than the memory could not be distinguished from its own redelivery.
+        // An event older than the retention period could not be distinguished from its own redelivery.
         var oldest = clock.GetUtcNow() - options.Value.AttributionWindow - OutcomeRetention.Redelivery;
         var young = events.Where(one => one.OccurredAt > oldest).ToArray();
         if (young.Length == 0)
@@ -95,7 +95,7 @@ internal sealed class OutcomeStore(
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>Takes back what an order was worth, once it is noted as cancelled.</summary>
+    /// <summary>Reverses an order's credit. Call it after the order has been recorded as cancelled.</summary>
     public async Task CancelAsync(Guid eventId, string orderId, CancellationToken cancellation)
     {
         const string Sql = """
@@ -110,11 +110,10 @@ internal sealed class OutcomeStore(
     }
 
     /// <summary>
-    /// Attributes and counts what waits: first reactions to answers, then carts and orders by the visitor's last
-    /// reaction to the product.
+    /// Attributes and counts the pending events: first those with a response ID, then carts and orders by the visitor's
+    /// last interaction with the product.
     /// </summary>
-    /// <returns>Events that were looked at, and what they are worth; the caller continues while there are
-    /// any.</returns>
+    /// <returns>The number of events processed and their credits. The caller repeats until there are none.</returns>
     public async Task<(int Events, IReadOnlyList<Credit> Credits)> CountAsync(CancellationToken cancellation)
     {
         const string Waiting = """
@@ -157,9 +156,9 @@ internal sealed class OutcomeStore(
         return (waiting.Count, credits);
     }
 
-    /// <summary>Forgets a customer and their browsers in the connection's transaction.</summary>
-    /// <param name="visitors">Named as <see cref="Lists.Visitor"/> does.</param>
-    /// <param name="cancellation">Cancels it.</param>
+    /// <summary>Erases the outcome events of a customer and their browsers.</summary>
+    /// <param name="visitors">The <see cref="Lists.Visitor"/> keys.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task EraseAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation)
     {
         const string Sql = """
@@ -186,8 +185,10 @@ internal sealed class OutcomeStore(
         }
     }
 
-    /// <summary>Notes reactions that name their answer.</summary>
-    /// <returns>Those that are new: an answer's product counts one click and one cart.</returns>
+    /// <summary>Records the interactions that carry a response ID.</summary>
+    /// <returns>
+    /// The new interactions. Each product of a response counts at most one click and one cart addition.
+    /// </returns>
     private static async Task<List<Credit>> RecordClicksAsync(
         NpgsqlConnection connection, IReadOnlyCollection<OutcomeEvent> events, CancellationToken cancellation)
     {

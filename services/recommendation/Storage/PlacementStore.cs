@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Placements as merchandisers set them: table <c>placements</c>.</summary>
+/// <summary>Stores placement settings in the table <c>placements</c>.</summary>
 internal sealed class PlacementStore(NpgsqlDataSource database, TimeProvider clock)
 {
     private const string Kind = "placement";
@@ -29,12 +29,12 @@ internal sealed class PlacementStore(NpgsqlDataSource database, TimeProvider clo
     }
 
     /// <summary>Adds or changes a placement.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="settings">Checked settings.</param>
-    /// <param name="expected">Version that the change was made from; null overwrites whatever is there.</param>
-    /// <param name="who">Who changes it.</param>
-    /// <param name="cancellation">Cancels it.</param>
-    /// <returns>The new version; null when the version is another one by now.</returns>
+    /// <param name="name">The placement name.</param>
+    /// <param name="settings">The validated settings.</param>
+    /// <param name="expected">The version that the change is based on, or null to overwrite any version.</param>
+    /// <param name="who">The author of the change.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <returns>The new version, or null on a version conflict.</returns>
     public async Task<int?> PutAsync(
         string name, PlacementSettings settings, int? expected, string who, CancellationToken cancellation)
     {
@@ -59,7 +59,7 @@ internal sealed class PlacementStore(NpgsqlDataSource database, TimeProvider clo
             return null;
         }
 
-        // A placement that was deleted and comes back keeps its counts.
+        // A placement that is deleted and recreated continues its version numbers.
         var newest = await connection.ExecuteScalarAsync<int>(Newest, new { Kind, name }, cancellation);
         var next = Math.Max(current, newest) + 1;
         var body = JsonSerializer.SerializeToElement(settings, JsonSerializerOptions.Web);

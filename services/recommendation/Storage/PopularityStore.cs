@@ -4,16 +4,18 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Counts of table <c>product_days</c>, read as rankings.</summary>
+/// <summary>Ranks products by the counts in the table <c>product_days</c>.</summary>
 internal sealed class PopularityStore(NpgsqlDataSource database)
 {
-    /// <summary>One more than RecommendationOptions.PopularDays may be: no setting brings older days back.</summary>
+    /// <summary>
+    /// One more than the maximum of RecommendationOptions.PopularDays, so no setting can need older days.
+    /// </summary>
     public const int DaysKept = 366;
 
-    // An order says more than a cart, a cart more than a view.
+    // An order weighs more than a cart addition, which weighs more than a view.
     private const string Weight = "20 * orders + 5 * carts + views";
 
-    // The days as they were counted, and what was cancelled since.
+    // The daily counts, minus orders that were cancelled later.
     private const string Counted = """
         counted as (
             select product_id, day, orders, carts, views from product_days
@@ -27,7 +29,8 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
     private const int RowsAtOnce = 5_000;
 
     /// <summary>
-    /// The products with most weight in the days before the newest event; products without events come last.
+    /// Returns the products with the highest weight in the days up to the newest event. Products without events come
+    /// last.
     /// </summary>
     public async Task<IReadOnlyList<ListItem>> ReadPopularAsync(int days, int count, CancellationToken cancellation)
     {
@@ -61,9 +64,9 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// The products whose last seven days most exceed what the three weeks before let expect, in standard deviations of
-    /// a Poisson count, from one on. As much more as the whole shop is wanted is expected of each product; where
-    /// nothing was wanted before, nothing is usual, and no product exceeds it.
+    /// Returns the products whose last seven days exceed the expectation from the previous three weeks by at least one
+    /// standard deviation of a Poisson count, highest first. The expectation is scaled by the shop's overall growth. If
+    /// the shop had no earlier demand, no product is trending.
     /// </summary>
     public async Task<IReadOnlyList<ListItem>> ReadTrendingAsync(int count, CancellationToken cancellation)
     {
@@ -92,7 +95,7 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
         return await ReadAsync(Sql, new { count }, cancellation);
     }
 
-    /// <summary>Deletes days that no ranking can reach any more, some thousand rows at most.</summary>
+    /// <summary>Deletes days that are too old for any ranking, a few thousand rows at a time.</summary>
     public async Task<int> PruneAsync(CancellationToken cancellation)
     {
         const string Sql = """

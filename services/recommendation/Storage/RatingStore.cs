@@ -4,13 +4,13 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>The model of ratings that serves, and what visitors rated.</summary>
+/// <summary>Stores the served rating model and reads visitors' ratings.</summary>
 internal sealed class RatingStore(NpgsqlDataSource database)
 {
-    // Bounds the work of one prediction.
+    // Limits the work of one prediction.
     private const int MostRatings = 200;
 
-    /// <summary>Makes a promoted model the one that serves; an older promotion loses.</summary>
+    /// <summary>Makes a promoted model the served one, unless a newer promotion is already stored.</summary>
     public async Task PromoteAsync(ModelPromoted promoted, CancellationToken cancellation)
     {
         const string Sql = """
@@ -28,14 +28,14 @@ internal sealed class RatingStore(NpgsqlDataSource database)
             cancellation);
     }
 
-    /// <returns>Null before a first promotion.</returns>
+    /// <returns>Null if no model has been promoted yet.</returns>
     public async Task<PromotedRatings?> ReadCurrentAsync(CancellationToken cancellation)
     {
         return await database.QuerySingleOrDefaultAsync<PromotedRatings>(
             "select model_version, artefact_path, artefact_sha256 from rating_models", null, cancellation);
     }
 
-    /// <summary>What a visitor rated, oldest first; of very many the newest.</summary>
+    /// <summary>Returns a visitor's most recent ratings, oldest first.</summary>
     public async Task<IReadOnlyList<(string Product, float Rating)>> ReadRatingsAsync(
         string visitor, CancellationToken cancellation)
     {
@@ -53,7 +53,7 @@ internal sealed class RatingStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>The model of ratings that serves.</summary>
+/// <summary>The served rating model.</summary>
 internal sealed record PromotedRatings
 {
     public required int ModelVersion { get; init; }

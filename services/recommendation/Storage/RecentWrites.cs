@@ -5,15 +5,16 @@ using Npgsql;
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>
-/// Whose values were written to Redis lately, and positions in between: table <c>recent_writes</c>. A Redis that comes
-/// back with a position has all that it was sent before, so only later visitors can be missing.
+/// Logs the visitors whose values were recently written to Redis, interleaved with checkpoint positions, in the table
+/// <c>recent_writes</c>. A Redis that restarts with a position has everything sent before it, so only later visitors
+/// can be missing.
 /// </summary>
 internal sealed class RecentWrites
 {
-    /// <summary>Notes the visitors <c>@Visitors</c>; run it before their values are written.</summary>
+    /// <summary>Records the visitors <c>@Visitors</c>. Run it before their values are written.</summary>
     public const string Note = "insert into recent_writes (visitors) values (@Visitors)";
 
-    /// <summary>Takes the visitors <c>@Visitors</c> out.</summary>
+    /// <summary>Removes the visitors <c>@Visitors</c>.</summary>
     public const string Erase = """
         update recent_writes set visitors = array(select unnest(visitors) except select unnest(@Visitors))
         where visitors && @Visitors
@@ -21,7 +22,7 @@ internal sealed class RecentWrites
 
     private const int MostMessages = 256;
 
-    // From noting visitors until their values reach Redis: several times as long as a write may take.
+    // A generous upper bound on the time between recording visitors and their values reaching Redis.
     private static readonly TimeSpan _underWay = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan _positionsKept = TimeSpan.FromMinutes(2);
 
@@ -34,11 +35,11 @@ internal sealed class RecentWrites
         _imports = new MessageGroups<IReadOnlyCollection<string>>(MostMessages, NoteImportsAsync);
     }
 
-    /// <summary>Notes visitors who are about to wait in Redis for the end of an import.</summary>
+    /// <summary>Records visitors who are about to be queued in Redis until an import ends.</summary>
     public Task NoteImportedAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation) =>
         _imports.WriteAsync(visitors, cancellation);
 
-    /// <summary>Adds a position, and deletes old ones with what only they needed.</summary>
+    /// <summary>Adds a position, and deletes old positions and the rows that only they needed.</summary>
     public async Task<long> AddPositionAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -52,8 +53,12 @@ internal sealed class RecentWrites
         return at.Ticks;
     }
 
-    /// <summary>Whose values a Redis that came back with a position may lack.</summary>
-    /// <returns>Null if that is not known any more, or if it may hold a visitor who was erased since.</returns>
+    /// <summary>
+    /// Returns the visitors whose values may be missing from a Redis that restarted at the given position.
+    /// </summary>
+    /// <returns>
+    /// Null if the position has expired, or if Redis may contain a visitor who has since been erased.
+    /// </returns>
     public async Task<IReadOnlyList<RecentWrite>?> ReadSinceAsync(long position, CancellationToken cancellation)
     {
         const string Written = """
@@ -64,7 +69,7 @@ internal sealed class RecentWrites
                 and not exists (select from erased_ids where erased_at >= @At - @UnderWay)
             """;
 
-        // In this order: a position that is there afterwards lost none of its rows.
+        // The order matters: if the position still exists after the read, none of its rows had been deleted.
         var since = new { At = new DateTime(position, DateTimeKind.Utc), UnderWay = _underWay };
         var written = await _database.QueryAsync<RecentWrite>(Written, since, cancellation);
         return await _database.ExecuteScalarAsync<bool>(IsUsable, since, cancellation) ? written : null;
@@ -77,7 +82,9 @@ internal sealed class RecentWrites
             cancellation);
 }
 
-/// <summary>A visitor about whom something was written to Redis.</summary>
-/// <param name="Visitor">Who.</param>
-/// <param name="Imported">True: that the visitor waits for the end of an import. False: list and state.</param>
+/// <summary>A visitor for whom something was written to Redis.</summary>
+/// <param name="Visitor">The visitor's key.</param>
+/// <param name="Imported">
+/// True if the visitor was queued until an import ends, and false if their list and state were written.
+/// </param>
 internal sealed record RecentWrite(string Visitor, bool Imported);

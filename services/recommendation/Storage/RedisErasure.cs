@@ -3,7 +3,7 @@ using StackExchange.Redis;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Takes erased visitors out of Redis.</summary>
+/// <summary>Removes erased visitors from Redis.</summary>
 internal sealed class RedisErasure(
     ReturnedIds returned,
     ListStore lists,
@@ -13,10 +13,10 @@ internal sealed class RedisErasure(
 {
     private const int KeptGenerations = 20;
 
-    // Kept in Redis, so that it is lost together with the deletions before it.
+    // Stored in Redis, so that it is lost together with the deletions that preceded it.
     private const string SweptKey = "recommendation:swept-erasures";
 
-    // From reading a history until its values reach Redis: many times as long as that takes.
+    // A generous upper bound on the time between reading a history and its values reaching Redis.
     private static readonly TimeSpan _underWay = TimeSpan.FromMinutes(5);
 
     public async Task EraseAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation)
@@ -27,8 +27,8 @@ internal sealed class RedisErasure(
     }
 
     /// <summary>
-    /// Erases those who were erased after their history was read. Call it when their values are written: an erasure
-    /// that it doesn't see yet deletes them later.
+    /// Removes visitors who were erased after their history was read. Call it after writing their values. An erasure
+    /// that it does not see yet will delete them itself.
     /// </summary>
     public async Task EraseAgainAsync(VisitorHistories written, CancellationToken cancellation)
     {
@@ -39,7 +39,9 @@ internal sealed class RedisErasure(
         }
     }
 
-    /// <summary>Erases all who came back, if anybody was erased since the last sweep.</summary>
+    /// <summary>
+    /// Removes all erased visitors that have reappeared, if there was an erasure since the last sweep.
+    /// </summary>
     public async Task SweepAsync(CancellationToken cancellation)
     {
         var erased = await returned.CountErasedAsync(_underWay, cancellation);
@@ -50,7 +52,9 @@ internal sealed class RedisErasure(
         }
     }
 
-    /// <summary>Erases all who came back: with an older state of Redis, or with a write that failed.</summary>
+    /// <summary>
+    /// Removes all erased visitors that have reappeared through an older Redis state or a failed write.
+    /// </summary>
     public async Task EraseAgainAsync(CancellationToken cancellation)
     {
         await foreach (var visitors in returned.FindAsync(ListStore.VisitorPrefixes, cancellation))

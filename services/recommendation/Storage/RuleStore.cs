@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Business rules and their states: table <c>rules</c>.</summary>
+/// <summary>Stores business rules and their states in the table <c>rules</c>.</summary>
 internal sealed class RuleStore(NpgsqlDataSource database, TimeProvider clock)
 {
     private const string Columns = """
@@ -19,7 +19,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, TimeProvider clock)
     public Task<IReadOnlyList<Rule>> ReadActiveAsync(CancellationToken cancellation) =>
         ReadAsync("where state = 'active'", null, cancellation);
 
-    /// <summary>The rules with some numbers; one that there is not is missing.</summary>
+    /// <summary>Returns the rules with the given numbers. Unknown numbers are ignored.</summary>
     public Task<IReadOnlyList<Rule>> ReadAsync(long[] numbers, CancellationToken cancellation) =>
         ReadAsync("where rule = any(@numbers)", new { numbers }, cancellation);
 
@@ -39,7 +39,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, TimeProvider clock)
             "drafted", Sql, new { body, who, now = clock.GetUtcNow() }, who, cancellation))!;
     }
 
-    /// <summary>Changes a draft; null when it is not a draft, or a running experiment tries it.</summary>
+    /// <summary>Updates a draft. Returns null if the rule is not a draft or a running experiment uses it.</summary>
     public Task<Rule?> PutAsync(long number, RulePlan plan, string who, CancellationToken cancellation)
     {
         const string Sql = """
@@ -57,7 +57,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, TimeProvider clock)
             "drafted", Sql, new { number, body, who, now = clock.GetUtcNow() }, who, cancellation);
     }
 
-    /// <summary>Moves a rule from one state to another; null when it is in another one.</summary>
+    /// <summary>Changes a rule's state. Returns null if the rule is not in the expected state.</summary>
     public Task<Rule?> MoveAsync(
         long number, string from, string to, string action, string who, CancellationToken cancellation)
     {

@@ -6,13 +6,13 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Some answers with all their candidates: table <c>answer_samples</c>.</summary>
+/// <summary>Stores sampled responses with all their candidates in the table <c>answer_samples</c>.</summary>
 internal sealed class SampleStore(NpgsqlDataSource database, ErasedIds erased)
 {
-    /// <summary>How long samples are kept: rules are tried on the last week.</summary>
+    /// <summary>How long samples are retained. Rules are simulated on the last week.</summary>
     public static readonly TimeSpan Kept = TimeSpan.FromDays(7);
 
-    /// <summary>Keeps those answers of a batch that carry candidates, in the connection's transaction.</summary>
+    /// <summary>Stores the responses of a batch that include candidates, in the connection's transaction.</summary>
     public async Task AddAsync(
         NpgsqlConnection connection, IReadOnlyList<ServedAnswer> answers, CancellationToken cancellation)
     {
@@ -51,10 +51,10 @@ internal sealed class SampleStore(NpgsqlDataSource database, ErasedIds erased)
     }
 
     /// <summary>Samples of placements, newest first, with the products that were clicked.</summary>
-    /// <param name="placements">Names; empty for all.</param>
-    /// <param name="since">Answers given after it.</param>
-    /// <param name="limit">Most samples.</param>
-    /// <param name="cancellation">Cancels it.</param>
+    /// <param name="placements">The placement names, or empty for all.</param>
+    /// <param name="since">Only responses served after this time are returned.</param>
+    /// <param name="limit">The maximum number of samples.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task<IReadOnlyList<AnswerSample>> ReadAsync(
         IReadOnlyCollection<string> placements, DateTimeOffset since, int limit, CancellationToken cancellation)
     {
@@ -80,7 +80,7 @@ internal sealed class SampleStore(NpgsqlDataSource database, ErasedIds erased)
             "delete from answer_samples where served_at < @before", new { before }, cancellation);
     }
 
-    /// <summary>Forgets visitors, named as <see cref="Visitor"/> does.</summary>
+    /// <summary>Erases the samples of the given <see cref="Visitor"/> keys.</summary>
     public async Task EraseAsync(IReadOnlyCollection<string> visitors, CancellationToken cancellation)
     {
         const string Sql = """
@@ -93,7 +93,7 @@ internal sealed class SampleStore(NpgsqlDataSource database, ErasedIds erased)
     }
 }
 
-/// <summary>An answer that can be repeated with other rules.</summary>
+/// <summary>A logged response that can be replayed with other rules.</summary>
 internal sealed record AnswerSample
 {
     public required string AnswerId { get; init; }
@@ -105,7 +105,7 @@ internal sealed record AnswerSample
 
     public required string[] Shown { get; init; }
 
-    /// <summary>For each product shown; null when nothing was left to chance.</summary>
+    /// <summary>The propensity of each product shown, or null if there was no exploration.</summary>
     public double[]? Propensities { get; init; }
 
     /// <summary>All candidates as they were ranked before rules, best first.</summary>
@@ -114,6 +114,6 @@ internal sealed record AnswerSample
     /// <summary>The list that each candidate came from.</summary>
     public required string[] Sources { get; init; }
 
-    /// <summary>Products of the answer that were clicked.</summary>
+    /// <summary>The products in the response that were clicked.</summary>
     public required string[] Clicked { get; init; }
 }

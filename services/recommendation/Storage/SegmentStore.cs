@@ -8,14 +8,15 @@ using Npgsql;
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>
-/// Which segment each customer is in, and what its customers want: tables <c>segments</c>, <c>visitor_segments</c>.
+/// Stores each customer's segment in the tables <c>segments</c> and <c>visitor_segments</c>, and ranks products per
+/// segment.
 /// </summary>
 internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
 {
-    // A list must not tell what one or two people bought.
+    // A list must not reveal what one or two people bought.
     private const int FewestCustomers = 3;
 
-    // Numbers new segments, notes those of visitors, and tells whose is another one now.
+    // Numbers new segments, records the visitors' segments and returns the visitors whose segment changed.
     private const string Assign = """
         insert into segments (name)
         select distinct name from unnest(@Names) as given (name)
@@ -40,14 +41,14 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
         where noted.segment is distinct from before.segment
         """;
 
-    /// <summary>Notes the segments of customers; the newest of each counts.</summary>
-    /// <param name="message">The message that tells them.</param>
-    /// <param name="segments">Segment by customer id; null is none.</param>
-    /// <param name="at">When they came into them.</param>
-    /// <param name="cancellation">Cancels it.</param>
+    /// <summary>Records the segments of customers. The newest assignment wins.</summary>
+    /// <param name="message">The message that reported them.</param>
+    /// <param name="segments">The segment by customer ID, where null means none.</param>
+    /// <param name="at">The time of the assignment.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     /// <returns>
-    /// Visitors whose segment is another one now; of a redelivered message all: it may have been interrupted after
-    /// this.
+    /// The visitors whose segment changed. For a redelivered message, all visitors are returned, because the first
+    /// attempt may have been interrupted later.
     /// </returns>
     public async Task<IReadOnlyCollection<string>> AssignAsync(
         InboxEntry message,
@@ -79,8 +80,8 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
     }
 
     /// <summary>
-    /// What most customers of each segment want, of what they touched in the days before the newest event: a purchase
-    /// counts more than a cart, a cart more than a look, as for everybody.
+    /// Returns each segment's most popular products in the days up to the newest event. As in the overall ranking, a
+    /// purchase weighs more than a cart addition, which weighs more than a view.
     /// </summary>
     public async Task<IReadOnlyList<SegmentItems>> ReadPopularAsync(
         int days, int count, CancellationToken cancellation)

@@ -4,19 +4,21 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>What a live order took of the stock that the shop sent last: a row of table <c>sold_units</c>.</summary>
-/// <remarks>Each order costs its own lines, however many came before it: the products keep what is left over.</remarks>
+/// <summary>
+/// The units that a live order took from the last reported stock, as a row of the table <c>sold_units</c>.
+/// </summary>
+/// <remarks>Products store their remaining stock, so the cost of an order depends only on its own lines.</remarks>
 internal sealed record SoldUnits(string ProductId, string OrderId, int Units, DateTimeOffset PlacedAt)
 {
     public static IReadOnlyCollection<SoldUnits> Of(OrderPlaced order) =>
         [.. order.Lines.Select(line => new SoldUnits(line.ProductId, order.OrderId, line.Quantity, order.PlacedAt))];
 
-    /// <summary>Notes what was sold, in the open transaction, behind the orders themselves.</summary>
+    /// <summary>Records sold units in the open transaction. Call it after the orders have been written.</summary>
     public static Task AddAsync(
         NpgsqlConnection connection, IReadOnlyCollection<SoldUnits> sold, CancellationToken cancellation)
     {
-        // Locked first, so that of two orders for the last units the second sees the first. A sale of what is sold out
-        // or unknown is noted too: it may have overtaken the stock that it was taken from.
+        // Locks first, so that the second of two orders for the last units sees the first. Sales of sold-out or unknown
+        // products are recorded too, because they may have arrived before their stock update.
         const string Sql = """
             select from products where product_id = any(@Products) and left_over is not null
             order by product_id for update;
@@ -51,7 +53,7 @@ internal sealed record SoldUnits(string ProductId, string OrderId, int Units, Da
             cancellation);
     }
 
-    /// <summary>Puts back what a cancelled order took, in the open transaction.</summary>
+    /// <summary>Returns a cancelled order's units to stock, in the open transaction.</summary>
     public static Task ReturnAsync(NpgsqlConnection connection, string orderId, CancellationToken cancellation)
     {
         const string Sql = """

@@ -1,19 +1,21 @@
 namespace Ecom.Recommendation.Storage;
 
 /// <summary>Histories that were read together.</summary>
-/// <param name="Ticket">What is made from histories of a higher ticket is newer.</param>
-/// <param name="Visitors">By visitor.</param>
+/// <param name="Ticket">The sequence number of the read. Values built from a higher number are newer.</param>
+/// <param name="Visitors">The histories, ordered by visitor.</param>
 internal sealed record VisitorHistories(long Ticket, IReadOnlyList<VisitorHistory> Visitors);
 
-/// <summary>All that a visitor touched.</summary>
+/// <summary>All of a visitor's interactions with products.</summary>
 internal sealed record VisitorHistory
 {
-    // Bounds the work of one list and the size of what is kept: older events hardly change a list.
+    // Limits the work per list and the stored size. Older events barely affect a list.
     private const int MostTouched = 500;
 
     public required string Visitor { get; init; }
 
-    /// <summary>Newest first, without what is hidden or rated as bad; empty after an objection to profiling.</summary>
+    /// <summary>
+    /// The products, newest first, without hidden or disliked ones. It is empty after an objection to profiling.
+    /// </summary>
     public required string[] Products { get; init; }
 
     /// <summary>The strongest <see cref="Interest"/> in each of the products.</summary>
@@ -25,7 +27,7 @@ internal sealed record VisitorHistory
 
     public required string[] Bought { get; init; }
 
-    /// <summary>Products that the visitor does not want to see, or rated as bad.</summary>
+    /// <summary>The products that the visitor has hidden or rated poorly.</summary>
     public required string[] Hidden { get; init; }
 
     /// <summary>Products in the cart.</summary>
@@ -35,19 +37,19 @@ internal sealed record VisitorHistory
     public int Segment { get; init; }
 }
 
-/// <summary>How much a visitor showed of liking a product, the strongest last.</summary>
+/// <summary>The level of interest that a visitor showed in a product, from weakest to strongest.</summary>
 internal enum Interest
 {
-    /// <summary>Looked at, clicked.</summary>
+    /// <summary>Viewed or clicked.</summary>
     Seen,
 
-    /// <summary>Put on the wish list.</summary>
+    /// <summary>Added to the wishlist.</summary>
     Wished,
 
-    /// <summary>Was put into the cart at some time.</summary>
+    /// <summary>Added to the cart at some point.</summary>
     Carted,
 
-    /// <summary>Rated, and not as bad.</summary>
+    /// <summary>Rated positively.</summary>
     Rated,
 
     /// <summary>Bought.</summary>

@@ -2,7 +2,7 @@ using Ecom.ServiceDefaults.Messaging;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>What a message tells of visitors and products.</summary>
+/// <summary>The visitor and product updates from one message.</summary>
 internal sealed record VisitorNews(InboxEntry Message)
 {
     public IReadOnlyCollection<ProductTouch> Touches { get; init; } = [];
@@ -15,10 +15,12 @@ internal sealed record VisitorNews(InboxEntry Message)
 
     public IReadOnlyCollection<SoldUnits> Sold { get; init; } = [];
 
-    /// <summary>Whether it takes no product out of anybody's answers, as carts, orders and ratings may.</summary>
+    /// <summary>
+    /// Whether it contains only views. Unlike carts, orders and ratings, these never remove a product from responses.
+    /// </summary>
     public bool IsOnlyViews =>
         Carts.Count == 0 && Touches.All(touch => touch is { Kind: TouchKind.Seen, Rating: null });
 }
 
-/// <summary>A visitor saw the whole cart: these products, and no others.</summary>
+/// <summary>The complete contents of a cart that a visitor viewed.</summary>
 internal sealed record ShownCart(string Visitor, IReadOnlyCollection<string> ProductIds, DateTimeOffset At);

@@ -7,12 +7,10 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Storage;
 
-/// <summary>Who touched which product, and how often each product was touched each day.</summary>
+/// <summary>Stores visitors' interactions with products, and each product's daily interaction counts.</summary>
 internal sealed class VisitorStore
 {
-    /// <summary>
-    /// Rows of <c>visitor_products</c> that speak against their product: hidden, or rated as bad.
-    /// </summary>
+    /// <summary>Matches the rows of <c>visitor_products</c> whose product is hidden or rated poorly.</summary>
     public const string IsDisliked = "(hidden or coalesce(rating < 3, false))";
 
     private const int MostMessages = 256;
@@ -33,19 +31,21 @@ internal sealed class VisitorStore
         };
     }
 
-    /// <summary>Records what a message tells once, together with other messages.</summary>
+    /// <summary>Records a message's updates exactly once, batched with other messages.</summary>
     public Task RecordAsync(VisitorNews news, CancellationToken cancellation) =>
         _groups.WriteAsync(news, cancellation);
 
-    /// <summary>The last visitor by name, who is a customer if there is any; null if there is no visitor.</summary>
+    /// <summary>
+    /// Returns the last visitor in key order, which is a customer if there is one, or null if there are no visitors.
+    /// </summary>
     public Task<string?> FindLastAsync(CancellationToken cancellation) =>
         _database.ExecuteScalarAsync<string?>("select max(visitor) from visitor_products", null, cancellation);
 
-    /// <summary>Notes that a visitor does not want to see a product, or takes that back; the newest counts.</summary>
+    /// <summary>Hides or unhides a product for a visitor. The newest request wins.</summary>
     public async Task HideAsync(
         string visitor, string productId, bool hidden, DateTimeOffset at, CancellationToken cancellation)
     {
-        // What was only hidden was never touched.
+        // Hiding a product does not count as an interaction.
         const string Sql = """
             insert into visitor_products (visitor, product_id, bought, last_at, hidden, hidden_at)
             values (@visitor, @productId, false, '-infinity', @hidden, @at)
@@ -65,12 +65,12 @@ internal sealed class VisitorStore
     }
 
     /// <summary>
-    /// Histories after a cursor, by visitor: of every customer, and of browsers that were seen lately.
+    /// Returns a page of histories, ordered by visitor, for all customers and recently seen browsers.
     /// </summary>
-    /// <param name="after">The cursor: visitors greater than it.</param>
-    /// <param name="seenSince">Browsers not seen since then are passed over, and carts not touched since then.</param>
-    /// <param name="count">Most histories.</param>
-    /// <param name="cancellation">Cancels it.</param>
+    /// <param name="after">The cursor. Only visitors after it are returned.</param>
+    /// <param name="seenSince">Browsers and cart entries without activity since this time are skipped.</param>
+    /// <param name="count">The maximum number of histories.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public Task<VisitorHistories> ReadAfterAsync(
         string after, DateTimeOffset seenSince, int count, CancellationToken cancellation)
     {
@@ -88,8 +88,8 @@ internal sealed class VisitorStore
     }
 
     /// <summary>
-    /// Histories of some visitors, whose values are about to be written: they count as <see cref="RecentWrites"/>. One
-    /// without history is missing, unless the segment is known.
+    /// Reads the histories of visitors whose values are about to be written, and logs them in
+    /// <see cref="RecentWrites"/>. A visitor without history is omitted unless their segment is known.
     /// </summary>
     public Task<VisitorHistories> ReadAsync(
         IReadOnlyCollection<string> visitors, DateTimeOffset seenSince, CancellationToken cancellation)
@@ -100,7 +100,7 @@ internal sealed class VisitorStore
             $"{histories}; {RecentWrites.Note}", new { Visitors = visitors.ToArray(), seenSince }, cancellation);
     }
 
-    /// <summary>Deletes a customer and their browsers, and remembers that they are gone.</summary>
+    /// <summary>Deletes a customer and their browsers, and records their erasure.</summary>
     /// <returns>The visitors that were deleted.</returns>
     public async Task<IReadOnlyCollection<string>> EraseAsync(
         InboxEntry message, string customerId, IReadOnlyCollection<string> anonymousIds, CancellationToken cancellation)
@@ -169,8 +169,8 @@ internal sealed class VisitorStore
         await transaction.CommitAsync(cancellation);
     }
 
-    // The ticket is taken before the histories are read, each statement seeing what is committed by then: whoever has a
-    // higher ticket has seen at least as much.
+    // The sequence number is taken before the histories are read, and each statement sees all committed data. A reader
+    // with a higher number has therefore seen at least as much.
     private static string Histories(string wanted, string segments)
     {
         const string IsLiked = $"not {IsDisliked} and last_at > '-infinity'";
@@ -216,7 +216,7 @@ internal sealed class VisitorStore
         return new VisitorHistories(ticket, (await results.ReadAsync<VisitorHistory>()).AsList());
     }
 
-    // What a cart held and no longer shows was taken out, even if no event said so.
+    // A product that is missing from a viewed cart was removed, even if no event reported it.
     private static async Task<IEnumerable<ProductTouch>> ReadMissingAsync(
         NpgsqlConnection connection,
         IReadOnlyCollection<ProductTouch> touches,
@@ -242,12 +242,11 @@ internal sealed class VisitorStore
             .Select(product => new ProductTouch(cart.Visitor, product, TouchKind.Missing, cart.At)));
     }
 
-    // Rows are written in key order, so that two consumers never wait for each other in a circle.
+    // Rows are written in key order to avoid deadlocks between consumers.
     private static async Task UpsertTouchesAsync(
         NpgsqlConnection connection, IEnumerable<ProductTouch> touches, CancellationToken cancellation)
     {
-        // Of two statements about the cart at the same instant, out wins, and of two ratings the lower: in whichever
-        // order they arrive.
+        // For events with the same time, a cart removal and the lower rating win, regardless of arrival order.
         const string Sql = """
             insert into visitor_products (
                 visitor, product_id, bought, wished, last_at, in_cart, cart_at, rating, rated_at, wished_at, first_at)
@@ -339,14 +338,14 @@ internal sealed class VisitorStore
 
     private sealed record TouchRow(string Visitor, string ProductId, IReadOnlyList<ProductTouch> Touches)
     {
-        // Whether the product is in the cart: what is newest, out before in.
+        // The newest cart event. A removal wins a tie with an addition.
         public ProductTouch? LastOfCart => Touches
             .Where(touch => touch.IsOfCart)
             .OrderBy(touch => touch.At)
             .ThenBy(touch => touch.Kind == TouchKind.Added ? 0 : 1)
             .LastOrDefault();
 
-        // An undone wish is not an interest, nor is what a cart no longer shows.
+        // Wishlist removals and products missing from a cart do not indicate interest.
         public DateTimeOffset? LastTouched => Touches
             .Where(touch => touch.Kind is not (TouchKind.Unwished or TouchKind.Missing))
             .Max(touch => (DateTimeOffset?)touch.At);

@@ -5,7 +5,7 @@ using MassTransit;
 
 namespace Ecom.Training.Consumers;
 
-/// <summary>Records a drift and trains what is in service again, if it was not trained just now.</summary>
+/// <summary>Records a drift and retrains the champions, unless they were trained recently.</summary>
 internal sealed class FeatureDriftDetectedConsumer(QualityStore quality) : IConsumer<FeatureDriftDetected>
 {
     public Task Consume(ConsumeContext<FeatureDriftDetected> context) =>

@@ -7,7 +7,7 @@ using MassTransit;
 namespace Ecom.Training.Consumers;
 
 /// <summary>
-/// Keeps the live quality of versions; when the champion's falls, says so and trains its recipe again.
+/// Stores the live quality of versions. If the champion's quality drops, publishes that and retrains it.
 /// </summary>
 internal sealed class ModelOutcomesMeasuredConsumer(QualityStore quality) : IConsumer<ModelOutcomesMeasured>
 {

@@ -4,7 +4,9 @@ using MassTransit;
 
 namespace Ecom.Training.Consumers;
 
-/// <summary>Keeps what products are, for models of content. Idempotent: the highest version wins.</summary>
+/// <summary>
+/// Stores product attributes for content-based models. The highest version wins, so it is idempotent.
+/// </summary>
 internal sealed class ProductChangedConsumer(CatalogueStore catalogue) : IConsumer<ProductChanged>
 {
     public Task Consume(ConsumeContext<ProductChanged> context) =>

@@ -7,8 +7,8 @@ using MassTransit;
 
 namespace Ecom.Training.Consumers;
 
-/// <summary>Turns a request for a new version into a queued run; the training itself is a job.</summary>
-/// <remarks>Idempotent: by inbox, and by the run's id, which the API knows as well.</remarks>
+/// <summary>Queues a run for a training request. A background job performs the training.</summary>
+/// <remarks>It is idempotent through the inbox and through the run ID, which the API also uses.</remarks>
 internal sealed class TrainModelConsumer(RunStore runs, Retraining retraining) : IConsumer<TrainModel>
 {
     public async Task Consume(ConsumeContext<TrainModel> context)

@@ -3,7 +3,7 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Training.Data;
 
-/// <summary>What is known of a product, apart from who did what with it.</summary>
+/// <summary>A product's catalogue data, without any interactions.</summary>
 internal sealed record CatalogueProduct
 {
     public required string ProductId { get; init; }
@@ -37,7 +37,7 @@ internal sealed record CatalogueProduct
 
         if (Price > 0)
         {
-            // Each band is half as dear again as the one before.
+            // Each band is 50 % more expensive than the previous one.
             var band = (int)Math.Floor(Math.Log(Price.Value) / Math.Log(1.5));
             yield return "price:" + band.ToString(CultureInfo.InvariantCulture);
         }
@@ -48,7 +48,9 @@ internal sealed record CatalogueProduct
         }
     }
 
-    /// <summary>Products × attributes, by the places of the products' ids; null without any.</summary>
+    /// <summary>
+    /// Returns the products × attributes matrix in the order of the given IDs, or null if there are no attributes.
+    /// </summary>
     public static Interactions? Matrix(IReadOnlyList<CatalogueProduct> catalogue, IReadOnlyList<string> productIds)
     {
         var places = productIds.Index().ToDictionary(pair => pair.Item, pair => pair.Index, StringComparer.Ordinal);

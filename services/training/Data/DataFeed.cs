@@ -1,6 +1,6 @@
 namespace Ecom.Training.Data;
 
-/// <summary>A history that another service streams to training: a JSON object a line, oldest first.</summary>
+/// <summary>A history that another service streams for training, with one JSON object per line, oldest first.</summary>
 internal sealed record DataFeed
 {
     public static readonly DataFeed Interactions = new()
@@ -30,24 +30,24 @@ internal sealed record DataFeed
     /// <summary>Key of the service's address in section <c>Services</c> of the configuration.</summary>
     public required string Service { get; init; }
 
-    /// <summary>The service's name in messages to people, without article.</summary>
+    /// <summary>The service's name in error messages, without an article.</summary>
     public required string ServiceTitle { get; init; }
 
     /// <summary>Path under the service's address.</summary>
     public required string Path { get; init; }
 
-    /// <summary>Name of the parameter for the first instant; included.</summary>
+    /// <summary>The name of the query parameter for the inclusive start time.</summary>
     public string From { get; init; } = "after";
 
-    /// <summary>Lines before the first row.</summary>
+    /// <summary>The number of header lines before the first row.</summary>
     public int HeadLines { get; init; }
 
-    /// <summary>Visits of known customers from an instant on.</summary>
+    /// <summary>Returns the feed of known customers' visits since the given time.</summary>
     public static DataFeed VisitsSince(DateTimeOffset first) => Interactions with
     {
         Path = $"v1/history/visits?after={first.UtcDateTime:yyyy-MM-dd}",
     };
 
-    /// <summary>Name of the service's address in the environment of a process.</summary>
+    /// <summary>Returns the name of the environment variable that holds the service's address.</summary>
     public static string VariableOf(string service) => $"Services__{service}";
 }

@@ -7,19 +7,20 @@ using Ecom.Training.Runs;
 namespace Ecom.Training.Data;
 
 /// <summary>Reads a feed of another service, as a stream of JSON lines.</summary>
-/// <param name="http">Has that service's address and this service's key.</param>
-/// <param name="feed">What is read.</param>
+/// <param name="http">A client with that service's address and this service's API key.</param>
+/// <param name="feed">The feed to read.</param>
 internal sealed class DataSource(HttpClient http, DataFeed feed)
 {
     private const int Attempts = 3;
 
-    /// <summary>Another feed of the same service.</summary>
+    /// <summary>Returns a source for another feed of the same service.</summary>
     public DataSource Of(DataFeed other) => new(http, other);
 
-    /// <summary>Every line.</summary>
-    /// <param name="cancellation">Stops the reading.</param>
-    /// <exception cref="TrainingException">The service is down, refuses, or sends something that is not a
-    /// row.</exception>
+    /// <summary>Reads every line of the feed.</summary>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <exception cref="TrainingException">
+    /// The service is unavailable, rejects the request or sends an invalid row.
+    /// </exception>
     public async IAsyncEnumerable<T> ReadAsync<T>([EnumeratorCancellation] CancellationToken cancellation)
         where T : class
     {
@@ -31,15 +32,15 @@ internal sealed class DataSource(HttpClient http, DataFeed feed)
         for (long count = 0; await MoveAsync(row, count); count++)
         {
             yield return row.Current ?? throw new TrainingException(
-                $"Row {count + 1} of {feed.Path} is empty. Look at the {feed.ServiceTitle}.");
+                $"Row {count + 1} of {feed.Path} is empty. Check the {feed.ServiceTitle}.");
         }
     }
 
-    /// <summary>Counts the rows from an instant on.</summary>
-    /// <param name="from">The instant.</param>
-    /// <param name="most">Counting ends here.</param>
-    /// <param name="cancellation">Stops the reading.</param>
-    /// <exception cref="TrainingException">The service is down, or refuses.</exception>
+    /// <summary>Counts the rows since a given time.</summary>
+    /// <param name="from">The inclusive start time.</param>
+    /// <param name="most">The count at which to stop.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <exception cref="TrainingException">The service is unavailable or rejects the request.</exception>
     public async Task<int> CountAsync(DateTimeOffset from, int most, CancellationToken cancellation)
     {
         var first = Uri.EscapeDataString(from.ToString("O", CultureInfo.InvariantCulture));
@@ -63,7 +64,7 @@ internal sealed class DataSource(HttpClient http, DataFeed feed)
         catch (JsonException error)
         {
             throw new TrainingException(
-                $"Row {count + 1} of {feed.Path} cannot be read: {error.Message} Look at the {feed.ServiceTitle}.",
+                $"Row {count + 1} of {feed.Path} cannot be read: {error.Message} Check the {feed.ServiceTitle}.",
                 error);
         }
         catch (Exception error) when (error is HttpRequestException or IOException)
@@ -112,7 +113,7 @@ internal sealed class DataSource(HttpClient http, DataFeed feed)
                 HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden =>
                     $"The {feed.ServiceTitle} refused this service's key for {feed.Path}: give Keys:Own the scope it "
                     + "needs.",
-                var status => $"The {feed.ServiceTitle} answered {(int)status} for {feed.Path}. Look at its log, then "
+                var status => $"The {feed.ServiceTitle} returned {(int)status} for {feed.Path}. Check its log, then "
                     + "start the run again.",
             });
         }

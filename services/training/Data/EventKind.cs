@@ -1,15 +1,17 @@
 namespace Ecom.Training.Data;
 
-/// <summary>What the feature store's kinds of event mean to a model: several may say the same.</summary>
+/// <summary>
+/// Maps the feature store's event kinds to those that models use. Several kinds can map to the same one.
+/// </summary>
 internal static class EventKind
 {
-    /// <summary>What is to be predicted where it is known.</summary>
+    /// <summary>The prediction target, if the data contains purchases.</summary>
     public const string Purchase = "purchase";
 
-    /// <summary>Counts 0 where somebody disliked a product.</summary>
+    /// <summary>A review. Its weight is 0 if the customer disliked the product.</summary>
     public const string Review = "review";
 
-    /// <summary>The meaning of a kind; one that is not known here means itself.</summary>
+    /// <summary>Returns the model's name for an event kind. An unknown kind is returned unchanged.</summary>
     public static string Of(string kind) => kind switch
     {
         "ProductViewed" or "ProductClicked" or "RecommendationClicked" => "view",

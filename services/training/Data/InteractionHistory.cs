@@ -7,20 +7,22 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Data;
 
-/// <summary>Who did how much with what, when; in an order that does not depend on how it arrived.</summary>
+/// <summary>Weighted, timestamped interactions in a canonical order that does not depend on how they arrived.</summary>
 internal sealed record InteractionHistory
 {
-    /// <summary>Number of customers and visitors; which index is whom does not matter to a model.</summary>
+    /// <summary>The number of customers and anonymous visitors. Models do not need their identities.</summary>
     public required int Customers { get; init; }
 
-    /// <summary>Product ids, ascending; their places are the items of <see cref="Events"/>. Products that are sold and
-    /// that nobody has touched are among them.</summary>
+    /// <summary>
+    /// The product IDs in ascending order, indexed by the items of <see cref="Events"/>. Active products without
+    /// interactions are included.
+    /// </summary>
     public required IReadOnlyList<string> Products { get; init; }
 
-    /// <summary>Products × what they are; null if nothing is known of them.</summary>
+    /// <summary>The products × attributes matrix, or null if no attributes are known.</summary>
     public Interactions? Attributes { get; init; }
 
-    /// <summary>Kinds of behaviour, ascending; their places are the kinds of <see cref="Events"/>.</summary>
+    /// <summary>The event kinds in ascending order, indexed by the kinds of <see cref="Events"/>.</summary>
     public required IReadOnlyList<string> Kinds { get; init; }
 
     /// <summary>By ascending time, customer, product, kind, weight.</summary>
@@ -28,13 +30,13 @@ internal sealed record InteractionHistory
 
     public required DataSet DataSet { get; init; }
 
-    /// <summary>Reads rows and brings them into the canonical order.</summary>
+    /// <summary>Reads rows and sorts them into the canonical order.</summary>
     /// <param name="lines">The rows.</param>
-    /// <param name="source">Where they come from.</param>
-    /// <param name="historyDays">Days before the newest row that are kept; null for all.</param>
-    /// <param name="catalogue">What is known of products.</param>
-    /// <param name="cancellation">Stops the reading.</param>
-    /// <exception cref="TrainingException">There are no rows, or one has a weight that is none.</exception>
+    /// <param name="source">The path that they are read from.</param>
+    /// <param name="historyDays">The number of days to retain before the newest row, or null for all.</param>
+    /// <param name="catalogue">The product catalogue.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <exception cref="TrainingException">There are no rows, or a row has an invalid weight.</exception>
     public static async Task<InteractionHistory> ReadAsync(
         IAsyncEnumerable<InteractionLine> lines,
         string source,
@@ -49,7 +51,7 @@ internal sealed record InteractionHistory
             if (!float.IsFinite(line.Weight) || line.Weight < 0)
             {
                 throw new TrainingException($"Row {events.Count + 1} of {source} has weight {line.Weight}. "
-                    + "Weights must not be negative: look at the feature store.");
+                    + "Weights must not be negative: check the feature store.");
             }
 
             events.Add(new TimedInteraction(
@@ -115,7 +117,7 @@ internal sealed record InteractionHistory
         };
     }
 
-    // The ids in use, in ordinal order, and where each old index went.
+    // Returns the IDs in use in ordinal order, and the new position of each old index.
     private static (int[] Places, string[] Ids) Renumber(IEnumerable<int> used, IReadOnlyList<string> ids)
     {
         var kept = used.Distinct().ToArray();
@@ -171,15 +173,15 @@ internal sealed record InteractionLine
     /// <summary>Null for a known customer.</summary>
     public string? AnonymousId { get; init; }
 
-    /// <summary>Whose history it belongs to; a customer and a visitor never share one by chance.</summary>
+    /// <summary>The visitor key. Its prefix prevents collisions between customer IDs and anonymous IDs.</summary>
     public string Who => CustomerId is not null ? "c:" + CustomerId : "a:" + AnonymousId;
 
     public required string ProductId { get; init; }
 
-    /// <summary>What was done, for example "purchase".</summary>
+    /// <summary>The kind of event, for example "purchase".</summary>
     public required string Kind { get; init; }
 
-    /// <summary>What it counts, not negative.</summary>
+    /// <summary>The non-negative weight of the event.</summary>
     public required float Weight { get; init; }
 
     /// <summary>Event time, UTC.</summary>

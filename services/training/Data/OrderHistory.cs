@@ -6,12 +6,12 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Data;
 
-/// <summary>One row of the feature store's orders, as far as it is needed here.</summary>
+/// <summary>The fields that training needs from a row of the feature store's orders.</summary>
 internal sealed record OrderLine
 {
     public required string OrderId { get; init; }
 
-    /// <summary>Null for an order of somebody unknown.</summary>
+    /// <summary>Null for an order by an unknown customer.</summary>
     public string? CustomerId { get; init; }
 
     /// <summary>Event time, UTC.</summary>
@@ -28,7 +28,7 @@ internal sealed record OrderLine
     /// <summary>One for each product.</summary>
     public IReadOnlyList<OrderedProduct> Lines { get; init; } = [];
 
-    /// <summary>What the shop kept of it.</summary>
+    /// <summary>The order total net of refunds.</summary>
     public long Kept => Amount - Refunded;
 }
 
@@ -39,8 +39,9 @@ internal sealed record OrderedProduct(string ProductId);
 internal sealed record OrderHistory
 {
     /// <summary>
-    /// Recency, frequency and money net of refunds of each customer as of the newest order, by customer id. Whoever
-    /// sent everything back is left out: a few of them, far from all others, would take a segment of their own.
+    /// The recency, frequency and monetary value net of refunds of each customer as of the newest order, sorted by
+    /// customer ID. Customers who returned everything are excluded, because these few outliers would form a segment of
+    /// their own.
     /// </summary>
     public required RfmValues[] Customers { get; init; }
 
@@ -49,11 +50,11 @@ internal sealed record OrderHistory
 
     public required DataSet DataSet { get; init; }
 
-    /// <summary>Reads rows; cancelled orders and those of unknown customers do not count.</summary>
+    /// <summary>Reads rows, ignoring cancelled orders and those of unknown customers.</summary>
     /// <param name="lines">The rows.</param>
-    /// <param name="source">Where they come from.</param>
-    /// <param name="historyDays">Days before the newest order that are kept; null for all.</param>
-    /// <param name="cancellation">Stops the reading.</param>
+    /// <param name="source">The path that they are read from.</param>
+    /// <param name="historyDays">The number of days to retain before the newest order, or null for all.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     /// <exception cref="TrainingException">There are no orders of known customers.</exception>
     public static async Task<OrderHistory> ReadAsync(
         IAsyncEnumerable<OrderLine> lines, string source, int? historyDays, CancellationToken cancellation)
@@ -95,7 +96,7 @@ internal sealed record OrderHistory
         };
     }
 
-    // How long somebody has been a customer follows from all orders, not only from recent ones.
+    // A customer's tenure is computed from all orders, not only from recent ones.
     private static RfmValues[] Condense(List<OrderLine> all, OrderLine[] kept, DateTimeOffset asOf)
     {
         var first = all.GroupBy(order => order.CustomerId!, StringComparer.Ordinal)

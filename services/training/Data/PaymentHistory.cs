@@ -7,8 +7,7 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Data;
 
-/// <summary>Payments with what became known of them and when, in an order that does not depend on their arrival.
-/// </summary>
+/// <summary>Payments with their timestamped labels, in an order that does not depend on their arrival.</summary>
 internal sealed class PaymentHistory
 {
     private const int ReportedAtOnce = 50_000;
@@ -26,12 +25,12 @@ internal sealed class PaymentHistory
         {
             _payments[at].AppendTo(checksum);
             _payments[at].Values.CopyTo(_values, at * names.Count);
-            // From here on they are there twice.
+            // The values have been copied, so release the original.
             _payments[at].Values = [];
         }
 
         Names = names;
-        // The newest entry is what "now" means: the same rows, the same model.
+        // The newest entry defines "now", so that the same rows produce the same model.
         NowMs = 1 + _payments.Max(payment => Math.Max(payment.AtMs, payment.LastLabelMs));
         All = KnownAt(NowMs);
         DataSet = new DataSet
@@ -47,16 +46,18 @@ internal sealed class PaymentHistory
     /// <summary>Names of the features in the order of a vector.</summary>
     public IReadOnlyList<string> Names { get; }
 
-    /// <summary>Positions of those of them that no label enters.</summary>
+    /// <summary>The positions of the features that do not depend on labels.</summary>
     public required IReadOnlyList<int> Unlabelled { get; init; }
 
-    /// <summary>After how long a payment without a label counts as genuine, as the fraud service has it.</summary>
+    /// <summary>
+    /// The time after which an unlabelled payment counts as genuine, as configured in the fraud service.
+    /// </summary>
     public required TimeSpan LabelMaturity { get; init; }
 
     /// <summary>Just after the newest payment or label, milliseconds since 1970.</summary>
     public long NowMs { get; }
 
-    /// <summary>Every payment, as known now.</summary>
+    /// <summary>All payments with their current labels.</summary>
     public FraudTable All { get; }
 
     /// <summary>Scores of the rules, in the order of <see cref="All"/>.</summary>
@@ -67,13 +68,13 @@ internal sealed class PaymentHistory
 
     public DataSet DataSet { get; }
 
-    /// <summary>Reads a head and rows.</summary>
+    /// <summary>Reads the header and the rows.</summary>
     /// <param name="lines">The lines.</param>
-    /// <param name="source">Where they come from.</param>
-    /// <param name="historyDays">Days before the newest payment that are kept; null for all.</param>
+    /// <param name="source">The path that they are read from.</param>
+    /// <param name="historyDays">The number of days to retain before the newest payment, or null for all.</param>
     /// <param name="report">Reports how many were read so far.</param>
-    /// <param name="cancellation">Stops the reading.</param>
-    /// <exception cref="TrainingException">There are no payments, or a line is none.</exception>
+    /// <param name="cancellation">Cancels the operation.</param>
+    /// <exception cref="TrainingException">There are no payments, or a line is invalid.</exception>
     public static async Task<PaymentHistory> ReadAsync(
         IAsyncEnumerable<PaymentLine> lines,
         string source,
@@ -97,8 +98,8 @@ internal sealed class PaymentHistory
     }
 
     /// <summary>
-    /// The payments before an instant with the labels that had arrived by then. What was refused is among them only if
-    /// somebody had said what it was.
+    /// Returns the payments before an instant with the labels that had arrived by then. Blocked payments are included
+    /// only if they had a label.
     /// </summary>
     public FraudTable KnownAt(long instantMs)
     {
@@ -139,8 +140,8 @@ internal sealed class PaymentHistory
         return checksum;
     }
 
-    /// <summary>The head, and the payments but for those that were refused and have no label.</summary>
-    /// <exception cref="TrainingException">There are no payments, or a line is none.</exception>
+    /// <summary>Returns the header and the payments, excluding blocked payments without a label.</summary>
+    /// <exception cref="TrainingException">There are no payments, or a line is invalid.</exception>
     private static async Task<(PaymentLine Head, List<Payment> Payments)> ReadLinesAsync(
         IAsyncEnumerable<PaymentLine> lines, string source, Action<int> report, CancellationToken cancellation)
     {
@@ -158,7 +159,7 @@ internal sealed class PaymentHistory
             else if (line.Values?.Length != head.Names!.Count)
             {
                 throw new TrainingException($"Row {payments.Count + 2} of {source} has {line.Values?.Length ?? 0} "
-                    + $"values for {head.Names.Count} names. Look at the fraud service.");
+                    + $"values for {head.Names.Count} names. Check the fraud service.");
             }
             else if (!line.Refused || line.Labels.Count > 0)
             {
@@ -187,7 +188,7 @@ internal sealed class Payment(PaymentLine line)
 
     public long AtMs => At.ToUnixTimeMilliseconds();
 
-    // As the serving side makes floats of the stored numbers.
+    // Converts the stored numbers to floats in the same way as the fraud service does.
     public float[] Values { get; set; } =
         Array.ConvertAll(line.Values!, value => value is { } number ? (float)number : float.NaN);
 
@@ -197,7 +198,7 @@ internal sealed class Payment(PaymentLine line)
 
     public bool Refused { get; } = line.Refused;
 
-    /// <summary>Oldest first: milliseconds since 1970 times two, and one for fraud.</summary>
+    /// <summary>The labels, oldest first. Each is twice its Unix time in milliseconds, plus one for fraud.</summary>
     public long[] Labels { get; } = line.Labels.Count == 0
         ? []
         : [.. line.Labels.Select(label => (2 * label.At.ToUnixTimeMilliseconds()) + (label.Fraud ? 1 : 0))];
@@ -206,7 +207,7 @@ internal sealed class Payment(PaymentLine line)
 
     public bool HasLabelAt(long instantMs) => Labels.Length > 0 && Labels[0] / 2 <= instantMs;
 
-    // Since when the newest labels that had arrived agree that it is fraud.
+    // Returns the time since which the labels received by the given instant have consistently indicated fraud.
     public long FraudKnownMs(long instantMs)
     {
         var since = FraudTable.Never;
@@ -231,7 +232,7 @@ internal sealed class Payment(PaymentLine line)
         hash.AppendData(MemoryMarshal.AsBytes(Labels.AsSpan()));
     }
 
-    // Whatever differs orders, so that only equal rows are in the order of their arrival.
+    // Compares every field, so that only identical rows depend on arrival order.
     public static int Compare(Payment x, Payment y)
     {
         var order = x.At.CompareTo(y.At);

@@ -1,37 +1,41 @@
 namespace Ecom.Training.Data;
 
-/// <summary>A line of the fraud service's payments: the head, which comes first, or a payment.</summary>
+/// <summary>
+/// A line of the fraud service's payment history: either the header, which comes first, or a payment.
+/// </summary>
 internal sealed record PaymentLine
 {
-    /// <summary>Of the head: names of the features in the order of the values.</summary>
+    /// <summary>In the header, the feature names in the order of the values.</summary>
     public IReadOnlyList<string>? Names { get; init; }
 
-    /// <summary>Of the head: names of the features that no label enters.</summary>
+    /// <summary>In the header, the names of the features that do not depend on labels.</summary>
     public IReadOnlyList<string>? Unlabelled { get; init; }
 
-    /// <summary>Of the head: days after which a payment without a label counts as genuine.</summary>
+    /// <summary>In the header, the number of days after which an unlabelled payment counts as genuine.</summary>
     public double LabelMaturityDays { get; init; }
 
-    /// <summary>When it was tried.</summary>
+    /// <summary>When the payment was attempted.</summary>
     public DateTimeOffset At { get; init; }
 
-    /// <summary>The vector that was decided on; null is missing.</summary>
+    /// <summary>The feature vector that the decision was based on. Null elements are missing values.</summary>
     public double?[]? Values { get; init; }
 
-    /// <summary>What the rules of its time made of it.</summary>
+    /// <summary>The score that the rules gave it at the time.</summary>
     public double Score { get; init; }
 
-    /// <summary>Which card, or customer; a number within the answer.</summary>
+    /// <summary>Identifies the card or customer. The number is only meaningful within one response.</summary>
     public int Card { get; init; }
 
-    /// <summary>Nothing was paid, so nobody disputes it: without a label nothing is known of it.</summary>
+    /// <summary>
+    /// Whether the payment was blocked. It then cannot be disputed, so its outcome is unknown without a label.
+    /// </summary>
     public bool Refused { get; init; }
 
-    /// <summary>What a dispute or a person said of it, oldest first.</summary>
+    /// <summary>The labels from disputes or reviewers, oldest first.</summary>
     public IReadOnlyList<PaymentLabel> Labels { get; init; } = [];
 }
 
-/// <summary>What became known of a payment.</summary>
-/// <param name="At">When.</param>
-/// <param name="Fraud">Fraud, or genuine.</param>
+/// <summary>A label for a payment.</summary>
+/// <param name="At">When the label became known.</param>
+/// <param name="Fraud">True for fraud, false for genuine.</param>
 internal readonly record struct PaymentLabel(DateTimeOffset At, bool Fraud);

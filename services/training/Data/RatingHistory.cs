@@ -14,7 +14,7 @@ internal sealed record RatingLine
     /// <summary>Null for a known customer.</summary>
     public string? AnonymousId { get; init; }
 
-    /// <summary>Who rates; a customer and a visitor never share a name by chance.</summary>
+    /// <summary>The visitor key. Its prefix prevents collisions between customer IDs and anonymous IDs.</summary>
     public string Who => CustomerId is not null ? "c:" + CustomerId : "a:" + AnonymousId;
 
     public required string ProductId { get; init; }
@@ -26,7 +26,7 @@ internal sealed record RatingLine
     public required DateTimeOffset At { get; init; }
 }
 
-/// <summary>Who rated what, when; in an order that does not depend on how it arrived.</summary>
+/// <summary>Timestamped ratings in a canonical order that does not depend on how they arrived.</summary>
 internal sealed record RatingHistory
 {
     /// <summary>By ascending time.</summary>
@@ -36,9 +36,9 @@ internal sealed record RatingHistory
 
     /// <summary>Reads rows.</summary>
     /// <param name="lines">The rows.</param>
-    /// <param name="source">Where they come from.</param>
-    /// <param name="historyDays">Days before the newest row that are kept; null for all.</param>
-    /// <param name="cancellation">Stops the reading.</param>
+    /// <param name="source">The path that they are read from.</param>
+    /// <param name="historyDays">The number of days to retain before the newest row, or null for all.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     /// <exception cref="TrainingException">There are no ratings.</exception>
     public static async Task<RatingHistory> ReadAsync(
         IAsyncEnumerable<RatingLine> lines, string source, int? historyDays, CancellationToken cancellation)

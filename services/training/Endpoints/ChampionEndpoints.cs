@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Training.Endpoints;
 
-/// <summary>Who is champion, and how a person changes it.</summary>
+/// <summary>Endpoints to read the champion and to promote or roll back versions manually.</summary>
 internal static class ChampionEndpoints
 {
     private const int MaximumReason = 1_000;
@@ -19,15 +19,15 @@ internal static class ChampionEndpoints
         model.MapGet("/champion", GetAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("GetChampion")
             .ProducesErrors(404)
-            .WithSummary("What the deciding services poll: version, trainer, artefact and its checksum.");
+            .WithSummary("The champion's version, trainer, artefact and checksum, which services poll.");
         model.MapGet("/challenger", GetChallengerAsync).RequireScope(Scopes.Read, Scopes.Ops)
             .WithName("GetChallenger")
             .ProducesErrors(404)
-            .WithSummary("The newest version that is not champion, for services that run it in the shadow.");
+            .WithSummary("The newest version that is not champion, for services that run it in shadow mode.");
         model.MapPost("/promote", PromoteAsync).RequireScope(Scopes.Ops)
             .WithName("PromoteVersion")
             .ProducesErrors(404, 409)
-            .WithSummary("Makes a version champion, whatever its gate said.");
+            .WithSummary("Makes a version champion, regardless of its gate result.");
         model.MapPost("/rollback", RollBackAsync).RequireScope(Scopes.Ops)
             .WithName("RollBack")
             .ProducesErrors(404, 409)
@@ -99,7 +99,7 @@ internal static class ChampionEndpoints
         string.IsNullOrWhiteSpace(reason) || reason.Length > MaximumReason;
 
     private static ValidationProblem InvalidReason() => TypedResults.ValidationProblem(
-        new Dictionary<string, string[]> { ["reason"] = [$"Say why, in at most {MaximumReason} characters."] });
+        new Dictionary<string, string[]> { ["reason"] = [$"Give a reason of at most {MaximumReason} characters."] });
 
     private static ProblemHttpResult Refusal(ChampionChange change, string name, int? version) => change switch
     {
@@ -138,7 +138,7 @@ internal sealed record ChampionResponse
     /// <summary>The size of the model file in bytes.</summary>
     public required long ArtefactBytes { get; init; }
 
-    /// <summary>What an event counts in a history, by kind; null when all count 1.</summary>
+    /// <summary>The weight of each event kind in a history, or null if all weights are 1.</summary>
     public IReadOnlyDictionary<string, double>? EventWeights { get; init; }
 
     public required DateTimeOffset TrainedAt { get; init; }
@@ -156,26 +156,26 @@ internal sealed record ChampionResponse
     };
 }
 
-/// <summary>Which version to promote.</summary>
+/// <summary>A request to promote a version.</summary>
 /// <example>{"version": 3, "reason": "It won the experiment."}</example>
 internal sealed record PromoteRequest
 {
     /// <summary>The version to promote.</summary>
     public required int Version { get; init; }
 
-    /// <summary>Why; kept in the audit trail.</summary>
+    /// <summary>The reason, which is stored in the audit trail.</summary>
     [Required]
     public string? Reason { get; init; }
 }
 
-/// <summary>Where to roll back to.</summary>
+/// <summary>A request to roll back to an earlier champion.</summary>
 /// <example>{"reason": "The click rate fell after the last promotion."}</example>
 internal sealed record RollBackRequest
 {
-    /// <summary>Why; kept in the audit trail.</summary>
+    /// <summary>The reason, which is stored in the audit trail.</summary>
     [Required]
     public string? Reason { get; init; }
 
-    /// <summary>A version that was champion; null for the one before the present.</summary>
+    /// <summary>A version that was champion before, or null for the previous champion.</summary>
     public int? ToVersion { get; init; }
 }

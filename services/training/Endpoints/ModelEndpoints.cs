@@ -22,7 +22,7 @@ internal static class ModelEndpoints
             .WithSummary("A model: champion, challenger, who promoted what and why, live quality.");
         models.MapGet("/{name}/versions", ListVersionsAsync).WithName("ListVersions")
             .ProducesErrors(404)
-            .WithSummary("Versions of a model, newest first, with metrics and verdict.");
+            .WithSummary("Versions of a model, newest first, with metrics and gate result.");
         models.MapGet("/{name}/versions/{version:int}", GetVersionAsync).WithName("GetVersion")
             .ProducesErrors(404)
             .WithSummary("A version.");

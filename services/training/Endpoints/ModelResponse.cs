@@ -18,10 +18,10 @@ internal sealed record ModelResponse
     /// <summary>The version that is being compared with the champion. Null if there is none.</summary>
     public int? Challenger { get; init; }
 
-    /// <summary>Who promoted or rolled back what and why, newest first.</summary>
+    /// <summary>The promotions and rollbacks with their author and reason, newest first.</summary>
     public required IReadOnlyList<PromotionRow> Promotions { get; init; }
 
-    /// <summary>Live quality as measured by the deciding services, newest first.</summary>
+    /// <summary>The live quality measured by the services that use the model, newest first.</summary>
     public required IReadOnlyList<OutcomesResponse> Outcomes { get; init; }
 }
 
@@ -69,28 +69,28 @@ internal sealed record VersionResponse
     /// <summary>The trainer's options by name.</summary>
     public required JsonElement Options { get; init; }
 
-    /// <summary>What the run chose by searching; null if there was nothing to choose.</summary>
+    /// <summary>The settings that the run's search selected, or null if there was no search.</summary>
     public JsonElement? Settled { get; init; }
 
-    /// <summary>Metric that decided.</summary>
+    /// <summary>The name of the primary metric, which the gate uses.</summary>
     public required string Metric { get; init; }
 
-    /// <summary>Measured on held-out data.</summary>
+    /// <summary>The metrics measured on held-out data.</summary>
     public required IReadOnlyDictionary<string, double> Metrics { get; init; }
 
-    /// <summary>The same of each baseline, in the same run.</summary>
+    /// <summary>The metrics of each baseline in the same run.</summary>
     public required IReadOnlyDictionary<string, IReadOnlyDictionary<string, double>> Baselines { get; init; }
 
-    /// <summary>The champion at that time.</summary>
+    /// <summary>The version that was champion at the time.</summary>
     public int? ChampionVersion { get; init; }
 
-    /// <summary>The same of that champion's recipe, in the same run.</summary>
+    /// <summary>The metrics of that champion's training configuration in the same run.</summary>
     public IReadOnlyDictionary<string, double>? ChampionMetrics { get; init; }
 
     /// <summary>Whether it passed the quality gate for promotion.</summary>
     public required bool PassedGate { get; init; }
 
-    /// <summary>Why it passed or not.</summary>
+    /// <summary>The reason why the version passed or failed the gate.</summary>
     public required string Verdict { get; init; }
 
     public required DataSet DataSet { get; init; }
@@ -104,7 +104,7 @@ internal sealed record VersionResponse
 
     public required DateTimeOffset TrainedAt { get; init; }
 
-    /// <summary>champion, challenger, or none.</summary>
+    /// <summary>The aliases that point to this version: champion, challenger, or none.</summary>
     public required IReadOnlyList<string> Aliases { get; init; }
 
     public static VersionResponse Of(VersionRow row) => new()

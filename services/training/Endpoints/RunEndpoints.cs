@@ -141,7 +141,7 @@ internal static class RunEndpoints
         statusCode: StatusCodes.Status404NotFound);
 }
 
-/// <summary>What to train.</summary>
+/// <summary>A request to start a training run.</summary>
 /// <example>{"trainer": "als", "options": {"factors": 128}, "reason": "Try more factors."}</example>
 internal sealed record StartRunRequest
 {
@@ -152,9 +152,9 @@ internal sealed record StartRunRequest
     /// <summary>Options that differ from the trainer's defaults.</summary>
     public JsonElement? Options { get; init; }
 
-    /// <summary>Why; default "manual".</summary>
+    /// <summary>The reason for the run. The default is "manual".</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Id to give the run, so that a repeated request starts nothing twice.</summary>
+    /// <summary>An optional ID for the run, which makes the request idempotent.</summary>
     public Guid? RunId { get; init; }
 }

@@ -13,7 +13,7 @@ internal sealed record RunPage
     public string? Next { get; init; }
 }
 
-/// <summary>A run.</summary>
+/// <summary>A training run.</summary>
 internal sealed record RunResponse
 {
     public required Guid RunId { get; init; }
@@ -29,10 +29,10 @@ internal sealed record RunResponse
     /// <summary>The trainer's options by name.</summary>
     public required JsonElement Options { get; init; }
 
-    /// <summary>queued, running, succeeded, failed or cancelled.</summary>
+    /// <summary>The state: queued, running, succeeded, failed or cancelled.</summary>
     public required string State { get; init; }
 
-    /// <summary>Share done, 0 to 1.</summary>
+    /// <summary>The progress, from 0 to 1.</summary>
     public required double Progress { get; init; }
 
     /// <summary>The step that the run is at.</summary>
@@ -41,7 +41,7 @@ internal sealed record RunResponse
     /// <summary>Why it failed and what to do.</summary>
     public string? Error { get; init; }
 
-    /// <summary>The last lines of its process.</summary>
+    /// <summary>The last lines of the training process's output.</summary>
     public required string Log { get; init; }
 
     public required bool CancelRequested { get; init; }
@@ -54,7 +54,7 @@ internal sealed record RunResponse
 
     public DataSet? DataSet { get; init; }
 
-    /// <summary>Time and memory of what it fits, predicted; null before the data are read.</summary>
+    /// <summary>The predicted time and memory of each fit, or null until the data has been read.</summary>
     public IReadOnlyList<PredictedFit>? Predictions { get; init; }
 
     public required DateTimeOffset QueuedAt { get; init; }

@@ -4,7 +4,7 @@ using Ecom.Training.Trainers;
 
 namespace Ecom.Training.Endpoints;
 
-/// <summary>What can be trained.</summary>
+/// <summary>Endpoints that list the available trainers.</summary>
 internal static class TrainerEndpoints
 {
     public static void MapTrainers(this IEndpointRouteBuilder app) =>
@@ -25,7 +25,7 @@ internal static class TrainerEndpoints
     });
 }
 
-/// <summary>A trainer.</summary>
+/// <summary>A trainer with its model, primary metric, baselines and default options.</summary>
 internal sealed record TrainerResponse
 {
     public required string Name { get; init; }

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Training.Jobs;
 
-/// <summary>Trains champions' recipes again when they are due: by age, or by the rows that came since.</summary>
+/// <summary>Retrains champions when they are due, either by age or by the number of new rows.</summary>
 internal sealed partial class RetrainJob(
     Retraining retraining,
     IHttpClientFactory clients,
@@ -45,7 +45,7 @@ internal sealed partial class RetrainJob(
         }
 
         var to = JsonSerializer.Deserialize<DataSet>(model.NewestDataSet, JsonSerializerOptions.Web)!.To;
-        // Made only when needed: without this setting the service's address need not be known here.
+        // Created only when needed, because the service's address is not required without this setting.
         var source = new DataSource(clients.CreateClient(trainer.Feed.Service), trainer.Feed);
         try
         {

@@ -10,7 +10,7 @@ using Npgsql;
 
 namespace Ecom.Training.Jobs;
 
-/// <summary>Takes one claimed run to its end.</summary>
+/// <summary>Executes one claimed run to completion.</summary>
 internal sealed partial class RunExecution(
     RunStore runs,
     ModelRegistry registry,
@@ -22,10 +22,10 @@ internal sealed partial class RunExecution(
     TimeProvider clock,
     ILogger<RunExecution> logger)
 {
-    /// <summary>Trains in a child process while it tells how far it is and listens for a wish to cancel.</summary>
+    /// <summary>Trains in a child process while reporting progress and watching for cancellation.</summary>
     /// <param name="run">The run, claimed by this process.</param>
-    /// <param name="lost">The model's lease is lost: another replica may have begun the run.</param>
-    /// <param name="stopping">This process stops: the run goes back to the queue.</param>
+    /// <param name="lost">Signals that the model's lease was lost, so another replica may have started the run.</param>
+    /// <param name="stopping">Signals that this process is stopping, so the run returns to the queue.</param>
     public async Task RunAsync(RunRow run, CancellationToken lost, CancellationToken stopping)
     {
         var log = new LogTail();
@@ -77,7 +77,7 @@ internal sealed partial class RunExecution(
             : null;
     }
 
-    // Null: the run is registered, or is no longer this replica's.
+    // Returns null if the run was registered or no longer belongs to this replica.
     private async Task<RunEnd?> TrainAsync(
         RunRow run, LogTail log, CancellationToken lost, CancellationToken stopping)
     {
@@ -172,7 +172,7 @@ internal sealed partial class RunExecution(
         }
 
         var end = await training;
-        // What was reported since the last look: a short run reports all of it then.
+        // Saves the reports since the last poll. For a short run, that is all of them.
         await IsOverAsync(run, reached, log);
         return end;
     }
@@ -186,7 +186,7 @@ internal sealed partial class RunExecution(
         }
         catch (NpgsqlException error)
         {
-            // The database is down for a moment; if for long, the lease is lost and ends the run here.
+            // The database is briefly unavailable. If that lasts, the lease is lost, which ends the run here.
             LogUnreported(error, run.RunId);
             return false;
         }

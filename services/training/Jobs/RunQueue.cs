@@ -9,12 +9,12 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Training.Jobs;
 
 /// <summary>
-/// Looks for queued runs, a few at a time in a replica and one at a time for a model: a model's runs are compared with
-/// its champion, so they must not overtake one another.
+/// Polls for queued runs and executes a few at a time per replica. Runs of the same model execute one at a time and in
+/// order, because each is compared with the champion.
 /// </summary>
 /// <remarks>
-/// Whoever holds the lease <c>train:&lt;model&gt;</c> owns that model's running run. It expires when its holder dies;
-/// the next holder finds the run still "running" and begins it again.
+/// The holder of the lease <c>train:&lt;model&gt;</c> owns that model's active run. The lease expires when its holder
+/// dies. The next holder finds the run still "running" and restarts it.
 /// </remarks>
 internal sealed partial class RunQueue(
     RunStore runs,
@@ -24,7 +24,7 @@ internal sealed partial class RunQueue(
     IOptions<TrainingOptions> options,
     ILogger<RunQueue> logger) : BackgroundService
 {
-    // A lease keeps other replicas from a model, but not this one.
+    // A lease excludes other replicas from a model, but not other workers in this one.
     private readonly ConcurrentDictionary<string, bool> _taken = new();
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
@@ -94,7 +94,8 @@ internal sealed partial class RunQueue(
             return false;
         }
 
-        // Remote, or a run whose request was not sampled would have no span to be kept if it fails.
+        // The parent must be remote. Otherwise, a run whose request was not sampled would have no span to export on
+        // failure.
         ActivityContext.TryParse(run.TraceParent, null, isRemote: true, out var asker);
         using var span = Telemetry.Source.StartActivity("train model", ActivityKind.Internal, asker);
         span?.SetTag("ecom.model", run.Model);
@@ -104,6 +105,6 @@ internal sealed partial class RunQueue(
         return true;
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Looking for runs failed, trying again")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "Polling for runs failed, retrying")]
     private partial void LogFailed(Exception error);
 }

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Training.Registry;
 
 /// <summary>
-/// The files of model versions, below <c>Storage:Path</c>: written once, checked whenever they are used.
+/// Stores the files of model versions under <c>Storage:Path</c>. They are written once and verified on every use.
 /// </summary>
 internal sealed class ArtefactStore(IOptions<StorageOptions> options)
 {
@@ -13,7 +13,7 @@ internal sealed class ArtefactStore(IOptions<StorageOptions> options)
 
     private string Work => Path.Combine(options.Value.Path, "work");
 
-    /// <summary>An empty directory for one attempt at a run; what earlier attempts left is deleted.</summary>
+    /// <summary>Creates an empty directory for one attempt at a run, and deletes those of earlier attempts.</summary>
     public string CreateWorkFolder(Guid runId, int attempt)
     {
         DeleteWorkFolders(runId);
@@ -37,7 +37,7 @@ internal sealed class ArtefactStore(IOptions<StorageOptions> options)
         return (Convert.ToHexStringLower(await SHA256.HashDataAsync(stream, cancellation)), stream.Length);
     }
 
-    /// <summary>Moves a finished file to its place in one step.</summary>
+    /// <summary>Moves a finished file to its final location atomically.</summary>
     /// <returns>Its path below the artefacts' directory.</returns>
     public string Keep(string finishedFile, string model, int version)
     {
@@ -49,8 +49,8 @@ internal sealed class ArtefactStore(IOptions<StorageOptions> options)
         return name;
     }
 
-    /// <summary>Opens a version's file for reading, after its checksum has been found right.</summary>
-    /// <returns>Null when the file is missing or damaged: it must not be used.</returns>
+    /// <summary>Verifies a version's checksum and opens its file for reading.</summary>
+    /// <returns>Null if the file is missing or corrupt.</returns>
     public async Task<Stream?> OpenAsync(VersionRow version, CancellationToken cancellation)
     {
         FileStream stream;

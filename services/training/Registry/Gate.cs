@@ -6,10 +6,10 @@ namespace Ecom.Training.Registry;
 /// <summary>Whether a new version may replace the champion, and why.</summary>
 internal sealed record GateVerdict(bool Passed, string Reason);
 
-/// <summary>What the gate looks at; all numbers come from one run and one split.</summary>
+/// <summary>The inputs of the gate. All numbers come from the same run and split.</summary>
 internal sealed record GateCase
 {
-    /// <summary>Name of the metric that decides; more is better.</summary>
+    /// <summary>The name of the primary metric. Higher is better.</summary>
     public required string Metric { get; init; }
 
     public required double Challenger { get; init; }
@@ -20,37 +20,45 @@ internal sealed record GateCase
     /// <summary>The version that is champion now; null if there is none.</summary>
     public int? ChampionVersion { get; init; }
 
-    /// <summary>The metric of the champion's recipe; null if the run did not measure it.</summary>
+    /// <summary>The metric of the champion's training configuration, or null if the run did not measure it.</summary>
     public double? Champion { get; init; }
 
     /// <summary>
-    /// What the challenger has above the champion, compared case by case; null if that was not possible.
+    /// The challenger's paired gain over the champion, or null if a paired comparison was not possible.
     /// </summary>
     public ConfidenceInterval? Gain { get; init; }
 
-    /// <summary>The metric of the champion when it was trained, on the data of then.</summary>
+    /// <summary>The champion's metric when it was trained, on the data of that time.</summary>
     public double? ChampionThen { get; init; }
 
-    /// <summary>Challenger and champion have trainer and options in common: only the data differ.</summary>
+    /// <summary>
+    /// Whether challenger and champion have the same trainer and options, so that only the data differs.
+    /// </summary>
     public bool SameRecipe { get; init; }
 
     /// <summary>Both artefacts have the same bytes.</summary>
     public bool SameArtefact { get; init; }
 
-    /// <summary>What the challenger must have above the champion.</summary>
+    /// <summary>The minimum gain that the challenger needs over the champion.</summary>
     public double MinimumGain { get; init; }
 
-    /// <summary>Share of the champion's metric of then that its recipe may lose on newer data.</summary>
+    /// <summary>The share of the champion's original metric that its configuration may lose on newer data.</summary>
     public double Tolerance { get; init; } = 1;
 }
 
-/// <summary>The gate: no worse than the baselines, better than the champion.</summary>
+/// <summary>The promotion gate. A version must be no worse than the baselines and better than the champion.</summary>
 /// <remarks>
-/// <para>The champion is measured by its recipe, fitted on the training part of this run: its artefact was fitted on
-/// data that may lie in this run's test part, and would win by having seen the answers.</para>
-/// <para>A gain that other customers could turn into a loss is none: its interval must lie above zero.</para>
-/// <para>The champion's own recipe on newer data passes without gain, or no champion would ever be refreshed; but not
-/// when it has collapsed, as it does on broken data.</para>
+/// <para>
+/// The champion is measured by refitting its configuration on this run's training set. Its artefact may have been
+/// fitted on this run's test set, and would win through leakage.
+/// </para>
+/// <para>
+/// A gain counts only if it is significant: its confidence interval must be above zero.
+/// </para>
+/// <para>
+/// The champion's own configuration on newer data passes without a gain, because champions would otherwise never be
+/// refreshed. It fails if its metric has collapsed, as happens on broken data.
+/// </para>
 /// </remarks>
 internal static class Gate
 {

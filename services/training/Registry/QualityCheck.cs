@@ -3,13 +3,13 @@ namespace Ecom.Training.Registry;
 /// <summary>A live metric that is worse than expected.</summary>
 internal sealed record Degradation(string Metric, double Value, double Expected);
 
-/// <summary>Compares live quality with a configured floor, or with the model's own past.</summary>
+/// <summary>Compares live quality with a configured limit or with the model's own history.</summary>
 internal static class QualityCheck
 {
     /// <summary>The metrics that are worse than expected.</summary>
     /// <param name="measured">Metric name to value.</param>
-    /// <param name="past">Mean of the same metrics over the past; a metric that is missing has none.</param>
-    /// <param name="options">Floors, tolerance, and which metrics are errors.</param>
+    /// <param name="past">The historical mean of each metric. Metrics without history are missing.</param>
+    /// <param name="options">The limits, the tolerance, and the metrics for which lower is better.</param>
     public static IEnumerable<Degradation> Find(
         IReadOnlyDictionary<string, double> measured,
         IReadOnlyDictionary<string, double> past,

@@ -4,30 +4,32 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Training.Runs;
 
-/// <summary>What a fit will take, predicted before training starts.</summary>
+/// <summary>The time and memory that a fit is predicted to need.</summary>
 internal sealed record PredictedFit
 {
-    /// <summary>Method or trainer.</summary>
+    /// <summary>The name of the method or trainer.</summary>
     public required string Model { get; init; }
 
-    /// <summary>Processor time on this machine, all cores together; a fit that stops early takes less.</summary>
+    /// <summary>
+    /// The CPU time in seconds on this machine, summed over all cores. A fit that stops early needs less.
+    /// </summary>
     public required double Seconds { get; init; }
 
-    /// <summary>Memory at the peak, in addition to the data.</summary>
+    /// <summary>The peak memory in MiB, in addition to the data.</summary>
     public required long Megabytes { get; init; }
 }
 
-/// <summary>Time and memory of what a run will fit, predicted.</summary>
+/// <summary>The predicted time and memory of a run's fits.</summary>
 /// <param name="predictions">The models.</param>
-/// <param name="dataBytes">Memory that the data take.</param>
+/// <param name="dataBytes">The memory that the data uses.</param>
 internal sealed class Forecast(IReadOnlyList<Prediction> predictions, long dataBytes)
 {
     private const double MegabyteBytes = 1_048_576;
 
-    /// <summary>Tells it.</summary>
-    /// <param name="memoryLimitMegabytes">Memory that the training process may take.</param>
-    /// <param name="progress">Where it is reported.</param>
-    /// <exception cref="TrainingException">A model will not fit into the memory; says what to do.</exception>
+    /// <summary>Reports the predictions and checks them against the memory limit.</summary>
+    /// <param name="memoryLimitMegabytes">The memory limit of the training process.</param>
+    /// <param name="progress">Receives the report.</param>
+    /// <exception cref="TrainingException">A model will not fit in memory. The message explains what to do.</exception>
     public void Tell(int memoryLimitMegabytes, TrainingProgress progress)
     {
         var speed = Yardstick.MeasureGigaflops(1) * 1e9;

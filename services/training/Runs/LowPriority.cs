@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Ecom.Training.Runs;
 
-/// <summary>Lets requests go before training on a machine that both share.</summary>
+/// <summary>Lowers the priority of training, so that requests on the same machine run first.</summary>
 internal static class LowPriority
 {
     // About a tenth of the usual share of a busy processor, and all of an idle one.
@@ -14,8 +14,8 @@ internal static class LowPriority
 
     /// <summary>Lowers the priority of this process.</summary>
     /// <remarks>
-    /// On Linux each thread has a priority of its own, which new ones inherit. Where the processor is first divided
-    /// among sessions, as on Debian, that counts only within a session: so the process gets its own, and lowers it too.
+    /// On Linux, each thread has its own priority, which new threads inherit. With autogroup scheduling, as on Debian,
+    /// that priority only applies within a session. The process therefore starts its own session and lowers that too.
     /// </remarks>
     public static async Task ApplyAsync()
     {
@@ -38,7 +38,7 @@ internal static class LowPriority
         }
     }
 
-    // Linux takes ten such changes a second, of all processes together.
+    // Linux allows only ten such changes per second across all processes.
     private static async Task LowerSessionAsync()
     {
         for (var attempt = 1; ; attempt++)

@@ -7,8 +7,8 @@ using Ecom.Training.Trainers;
 namespace Ecom.Training.Runs;
 
 /// <summary>
-/// The training process: no bus, no web server, no database. It reads its task from standard input, its data from the
-/// service that has them, and leaves an artefact and a result.
+/// The entry point of the training process, which has no bus, web server or database. It reads its task from standard
+/// input and its data from the owning service, and produces an artefact and a result.
 /// </summary>
 internal static class TrainingChild
 {
@@ -25,7 +25,7 @@ internal static class TrainingChild
         var line = await input.ReadLineAsync();
         if (line is null || JsonSerializer.Deserialize<TrainingTask>(line, JsonSerializerOptions.Web) is not { } task)
         {
-            progress.Fail("Standard input holds no task: this command is for the training service itself.");
+            progress.Fail("Standard input has no task: this command is for the training service itself.");
             return Failed;
         }
 
@@ -70,13 +70,13 @@ internal static class TrainingChild
         await using var artefact = File.Create(task.ArtefactFile);
         var result = await trainer.TrainAsync(
             task, new DataSource(http, feed), artefact, progress, CancellationToken.None);
-        // The version is registered only when its bytes are on the disk.
+        // The version must not be registered before its bytes are on disk.
         artefact.Flush(flushToDisk: true);
         return result;
     }
 
-    // Standard input ends when the parent dies, however it dies. Another replica takes the run over then; what this
-    // process would still find out, nobody would hear.
+    // Standard input closes whenever the parent dies. Another replica then takes over the run, and nobody would receive
+    // this process's result.
     private static async Task EndWithParentAsync(StreamReader input)
     {
         while (await input.ReadLineAsync() is not null)

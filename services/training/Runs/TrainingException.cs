@@ -1,6 +1,8 @@
 namespace Ecom.Training.Runs;
 
-/// <summary>A run cannot succeed; the message says why and what to do, and becomes the run's error.</summary>
+/// <summary>
+/// Thrown when a run cannot succeed. The message explains why and what to do, and becomes the run's error.
+/// </summary>
 internal sealed class TrainingException : Exception
 {
     public TrainingException(string message)

@@ -9,20 +9,22 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.Training.Runs;
 
-/// <summary>What a training process left.</summary>
+/// <summary>The outcome of a training process.</summary>
 /// <param name="Result">Null when it failed.</param>
 /// <param name="Error">Why it failed.</param>
 internal sealed record TrainingProcessEnd(TrainingResult? Result, string? Error);
 
-/// <summary>Starts this service's own executable again for one run, listens to it, and kills it on request.</summary>
+/// <summary>
+/// Starts this service's executable as a child process for one run, monitors it, and kills it on request.
+/// </summary>
 internal sealed class TrainingProcess(
     IConfiguration configuration, IOptions<TrainingOptions> options, IOptions<ApiKeyOptions> keys)
 {
     /// <summary>Runs a task to its end.</summary>
-    /// <param name="task">What to do.</param>
-    /// <param name="onReport">Called with each report; on another thread.</param>
-    /// <param name="log">Takes what the process writes.</param>
-    /// <param name="cancellation">Kills the process and all that it started.</param>
+    /// <param name="task">The task to run.</param>
+    /// <param name="onReport">Called on another thread for each report.</param>
+    /// <param name="log">Receives the output of the process.</param>
+    /// <param name="cancellation">Kills the process and its children.</param>
     /// <exception cref="OperationCanceledException">It was killed.</exception>
     public async Task<TrainingProcessEnd> RunAsync(
         TrainingTask task, Action<TrainingReport> onReport, LogTail log, CancellationToken cancellation)
@@ -46,7 +48,7 @@ internal sealed class TrainingProcess(
     /// <summary>Describes a child process of this service's program, without the servers' passwords.</summary>
     public ProcessStartInfo CreateStartInfo(params string[] arguments)
     {
-        // The host that runs this process, wherever it is installed; under a test this process is not the service.
+        // Use the host of this runtime, wherever it is installed. In a test, the current process is not the service.
         var dotnet = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../../dotnet"));
         var start = new ProcessStartInfo(dotnet, [typeof(TrainingProcess).Assembly.Location, .. arguments])
         {
@@ -68,7 +70,7 @@ internal sealed class TrainingProcess(
 
         start.Environment[TrainingChild.KeyVariable] = keys.Value.Own;
         start.Environment[DeepTrainer.TorchPathVariable] = options.Value.TorchPath;
-        // The threads of OpenMP would spin while they wait, and take the cores from everybody else.
+        // OpenMP threads would otherwise spin while waiting and take the cores from other processes.
         start.Environment.TryAdd("OMP_WAIT_POLICY", "passive");
         start.Environment["DOTNET_GCHeapHardLimit"] =
             (options.Value.MemoryLimit * 1_048_576L).ToString("X", CultureInfo.InvariantCulture);
@@ -79,7 +81,7 @@ internal sealed class TrainingProcess(
         variable.StartsWith("ConnectionStrings__", StringComparison.OrdinalIgnoreCase)
         || variable.StartsWith("Privacy__", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Hands a process its task, and listens until it has ended.</summary>
+    /// <summary>Sends a process its task and reads its reports until it exits.</summary>
     private static async Task<TrainingProcessEnd> ListenAsync(
         Process process,
         TrainingTask task,
@@ -134,7 +136,7 @@ internal sealed class TrainingProcess(
         }
         catch (IOException)
         {
-            // It ended before it had read its task: the exit code tells.
+            // The process exited before reading its task. Its exit code gives the reason.
         }
     }
 

@@ -16,13 +16,13 @@ internal sealed record TrainingTask
     /// <summary>The trainer's options, complete.</summary>
     public required JsonElement Options { get; init; }
 
-    /// <summary>How the present champion was made; null if there is none.</summary>
+    /// <summary>The training configuration of the current champion, or null if there is none.</summary>
     public ChampionRecipe? Champion { get; init; }
 
     /// <summary>The catalogue, by product id; empty if none is known, or the trainer needs none.</summary>
     public IReadOnlyList<CatalogueProduct> Catalogue { get; init; } = [];
 
-    /// <summary>Memory that the process may take, in MiB.</summary>
+    /// <summary>The memory limit of the process, in MiB.</summary>
     public required int MemoryLimitMegabytes { get; init; }
 
     /// <summary>Threads to use.</summary>
@@ -32,40 +32,40 @@ internal sealed record TrainingTask
     public required string ArtefactFile { get; init; }
 }
 
-/// <summary>How the champion was made: with the same data it gives the same model.</summary>
+/// <summary>The champion's training configuration. With the same data, it produces the same model.</summary>
 internal sealed record ChampionRecipe
 {
-    /// <summary>Version made by it.</summary>
+    /// <summary>The champion's version.</summary>
     public required int Version { get; init; }
 
     public required string Trainer { get; init; }
 
     public required JsonElement Options { get; init; }
 
-    /// <summary>What its run chose by searching; null if there was nothing to choose.</summary>
+    /// <summary>The settings that its run's search selected, or null if there was no search.</summary>
     public SettledRecipe? Settled { get; init; }
 }
 
 /// <summary>One line of JSON on the standard output of a training process; one of the members is set.</summary>
 internal sealed record TrainingReport
 {
-    /// <summary>Share done, 0 to 1, with <see cref="Stage"/>.</summary>
+    /// <summary>The progress from 0 to 1, sent together with <see cref="Stage"/>.</summary>
     public double? Progress { get; init; }
 
-    /// <summary>What is being done.</summary>
+    /// <summary>The current stage.</summary>
     public string? Stage { get; init; }
 
-    /// <summary>What the models that will be fitted take, predicted.</summary>
+    /// <summary>The predicted time and memory of the fits.</summary>
     public IReadOnlyList<PredictedFit>? Predictions { get; init; }
 
     /// <summary>Why the run fails, and what to do.</summary>
     public string? Error { get; init; }
 
-    /// <summary>The end of a run that worked.</summary>
+    /// <summary>The result of a successful run.</summary>
     public TrainingResult? Result { get; init; }
 }
 
-/// <summary>What a training process measured. The artefact is in the file that the task names.</summary>
+/// <summary>The measurements of a training process. The artefact is in the file that the task names.</summary>
 internal sealed record TrainingResult
 {
     public required IReadOnlyDictionary<string, double> Metrics { get; init; }
@@ -73,18 +73,20 @@ internal sealed record TrainingResult
     /// <summary>Metrics of each baseline on the same split, by trainer name.</summary>
     public required IReadOnlyDictionary<string, IReadOnlyDictionary<string, double>> Baselines { get; init; }
 
-    /// <summary>Metrics of the champion's recipe on the same split; null without champion.</summary>
+    /// <summary>
+    /// The metrics of the champion's configuration on the same split, or null if there is no champion.
+    /// </summary>
     public IReadOnlyDictionary<string, double>? Champion { get; init; }
 
     /// <summary>
-    /// What the deciding metric has above that of the champion's recipe, compared case by case; null without champion,
-    /// and where cases cannot be compared.
+    /// The paired gain in the primary metric over the champion's configuration. It is null if there is no champion or
+    /// no paired comparison is possible.
     /// </summary>
     public ConfidenceInterval? Gain { get; init; }
 
     public required DataSet DataSet { get; init; }
 
-    /// <summary>What was chosen by searching; null if there was nothing to choose.</summary>
+    /// <summary>The settings that the search selected, or null if there was no search.</summary>
     public SettledRecipe? Settled { get; init; }
 }
 
@@ -97,7 +99,7 @@ internal sealed record DataSet
     /// <summary>The number of rows.</summary>
     public required long Rows { get; init; }
 
-    /// <summary>SHA-256 of the rows in canonical order: equal data, equal checksum.</summary>
+    /// <summary>The SHA-256 of the rows in canonical order. Identical data has the same checksum.</summary>
     public required string Checksum { get; init; }
 
     /// <summary>Time of the first row.</summary>
@@ -106,6 +108,6 @@ internal sealed record DataSet
     /// <summary>Time of the last row.</summary>
     public required DateTimeOffset To { get; init; }
 
-    /// <summary>Where the test part begins; null if the split is not by time.</summary>
+    /// <summary>The start of the test set, or null if the split is not by time.</summary>
     public DateTimeOffset? Cut { get; init; }
 }

@@ -5,7 +5,9 @@ using Npgsql;
 
 namespace Ecom.Training.Storage;
 
-/// <summary>What a model may know of a product that nobody has touched: table <c>products</c>.</summary>
+/// <summary>
+/// Stores product attributes in the table <c>products</c>, so that models can recommend products without interactions.
+/// </summary>
 internal sealed class CatalogueStore(NpgsqlDataSource database)
 {
     public async Task UpsertAsync(ProductChanged product, CancellationToken cancellation)

@@ -4,14 +4,14 @@ using Ecom.Training.Trainers;
 
 namespace Ecom.Training.Storage;
 
-/// <summary>Puts a finished training before the gate, against the stored champion.</summary>
+/// <summary>Evaluates a finished training at the gate, against the stored champion.</summary>
 internal static class Challenge
 {
     public static GateVerdict Judge(
         FinishedTraining finished, VersionRow? champion, string sha256, TrainingOptions options)
     {
         var (metric, result) = (finished.Trainer.Metric, finished.Result);
-        // Somebody may have promoted by hand while the run was under way: then the run measured another champion.
+        // If someone promoted a version manually during the run, the run measured a different champion.
         var measured = champion is not null && champion.Version == finished.Task.Champion?.Version
             ? result.Champion?[metric]
             : null;
@@ -37,7 +37,7 @@ internal static class Challenge
         });
     }
 
-    /// <summary>Options as they are stored with a run or a version.</summary>
+    /// <summary>Parses the options that are stored with a run or a version.</summary>
     public static TrainerOptions ReadOptions(Trainer trainer, string json) =>
         trainer.ReadOptions(JsonSerializer.Deserialize<JsonElement>(json));
 }

@@ -8,7 +8,9 @@ using Npgsql;
 
 namespace Ecom.Training.Storage;
 
-/// <summary>Who is champion: promotes, rolls back, keeps the audit trail, and tells the deciding services.</summary>
+/// <summary>
+/// Manages champions: promotes, rolls back, records the audit trail and notifies the services that use the model.
+/// </summary>
 internal sealed class Champions(NpgsqlDataSource database, Outbox outbox, ArtefactStore artefacts, TimeProvider clock)
 {
     /// <summary>Name of the gate in the audit trail.</summary>
@@ -22,7 +24,8 @@ internal sealed class Champions(NpgsqlDataSource database, Outbox outbox, Artefa
         FormattableString.Invariant($"/v1/models/{model}/versions/{version}/artefact");
 
     /// <summary>
-    /// Whether the gate may promote nothing, since a person has rolled back and promoted nothing since.
+    /// Returns whether automatic promotion is suspended. That is the case after a rollback, until someone promotes a
+    /// version manually.
     /// </summary>
     public static async Task<bool> IsHeldAsync(
         NpgsqlConnection connection, string model, CancellationToken cancellation) =>
@@ -31,8 +34,8 @@ internal sealed class Champions(NpgsqlDataSource database, Outbox outbox, Artefa
             new { model },
             cancellation) == RolledBack;
 
-    /// <summary>Makes a version champion at a person's request.</summary>
-    /// <remarks>After a roll back the champion itself may be promoted: then the gate promotes again.</remarks>
+    /// <summary>Makes a version champion on a manual request.</summary>
+    /// <remarks>After a rollback, the champion itself can be promoted, which resumes automatic promotion.</remarks>
     public async Task<ChampionChange> PromoteAsync(
         string model, int version, string by, string reason, CancellationToken cancellation)
     {
@@ -62,10 +65,12 @@ internal sealed class Champions(NpgsqlDataSource database, Outbox outbox, Artefa
 
     /// <summary>Makes an earlier champion the champion again.</summary>
     /// <param name="model">The model.</param>
-    /// <param name="toVersion">A version that was champion; null for the one that the present one replaced.</param>
-    /// <param name="by">Who asks.</param>
-    /// <param name="reason">Why.</param>
-    /// <param name="cancellation">Stops it; nothing is changed then.</param>
+    /// <param name="toVersion">
+    /// A version that was champion before, or null for the one that the current champion replaced.
+    /// </param>
+    /// <param name="by">The client name of the caller.</param>
+    /// <param name="reason">The reason for the audit trail.</param>
+    /// <param name="cancellation">Cancels the operation without changing anything.</param>
     public async Task<ChampionChange> RollBackAsync(
         string model, int? toVersion, string by, string reason, CancellationToken cancellation)
     {
@@ -105,7 +110,7 @@ internal sealed class Champions(NpgsqlDataSource database, Outbox outbox, Artefa
         return ChampionChange.Done;
     }
 
-    /// <summary>Sets the champion in the connection's transaction, which holds the model's row.</summary>
+    /// <summary>Sets the champion in the connection's transaction, which must have locked the model's row.</summary>
     public async Task ReplaceAsync(
         NpgsqlConnection connection,
         VersionRow? champion,
@@ -145,7 +150,7 @@ internal sealed class Champions(NpgsqlDataSource database, Outbox outbox, Artefa
         Telemetry.Promotions.Add(1, new TagList { { "ecom.model", wanted.Model }, { "kind", kind } });
     }
 
-    /// <summary>Lets changes of one model happen one after the other until the transaction ends.</summary>
+    /// <summary>Serialises the changes to one model until the transaction ends.</summary>
     private static Task<int> LockAsync(NpgsqlConnection connection, string model, CancellationToken cancellation) =>
         connection.ExecuteAsync("select 1 from models where name = @model for update", new { model }, cancellation);
 
@@ -168,8 +173,8 @@ internal sealed class Champions(NpgsqlDataSource database, Outbox outbox, Artefa
             connection, [new OutboxMessage(Guid.NewGuid(), message, Activity.Current?.Id)], cancellation);
     }
 
-    // What the champion replaced when it was promoted; a roll back to it does not count, or two roll backs would
-    // swap two versions for ever.
+    // Returns the version that the champion replaced when it was promoted. Rollbacks are ignored, because repeated ones
+    // would otherwise alternate between two versions.
     private static async Task<int?> FindReplacedAsync(
         NpgsqlConnection connection, VersionRow? champion, CancellationToken cancellation)
     {

@@ -5,13 +5,16 @@ using Npgsql;
 namespace Ecom.Training.Storage;
 
 /// <summary>
-/// The logistic regression that an import or the demo trained because the trees gave no champion. With more frauds the
-/// trees may win.
+/// Detects a logistic regression that an import or the demo trained because the tree model produced no champion. With
+/// more fraud cases, the trees may win.
 /// </summary>
 internal static class FraudFallback
 {
-    /// <summary>Options of the trees that the champion stands in for.</summary>
-    /// <returns>Null if it is no fallback, or if a person has asked for its recipe or promoted its trainer.</returns>
+    /// <summary>Returns the options of the tree model that the champion substitutes for.</summary>
+    /// <returns>
+    /// Null if the champion is not a fallback, or if someone requested its configuration or promoted its trainer
+    /// manually.
+    /// </returns>
     public static async Task<string?> FindReplacedAsync(
         NpgsqlConnection connection, VersionRow champion, CancellationToken cancellation)
     {

@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Ecom.Training.Storage;
 
-/// <summary>Models, their versions and what became of them: read only.</summary>
+/// <summary>Provides read-only access to models, their versions and their promotions.</summary>
 internal sealed class ModelRegistry(NpgsqlDataSource database)
 {
     private const string VersionColumns = """
@@ -64,7 +64,7 @@ internal sealed class ModelRegistry(NpgsqlDataSource database)
         return await FindChampionAsync(connection, model, cancellation);
     }
 
-    /// <summary>The newest version that was not promoted, for a shadow; null if there is none.</summary>
+    /// <summary>Returns the newest version that was not promoted, for shadow mode, or null if there is none.</summary>
     public async Task<VersionRow?> FindChallengerAsync(string model, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);

@@ -11,7 +11,7 @@ using Npgsql;
 
 namespace Ecom.Training.Storage;
 
-/// <summary>What is watched of models in service: tables <c>drifts</c> and <c>outcomes</c>.</summary>
+/// <summary>Stores the monitoring data of served models in the tables <c>drifts</c> and <c>outcomes</c>.</summary>
 internal sealed class QualityStore(
     NpgsqlDataSource database,
     Retraining retraining,
@@ -21,7 +21,7 @@ internal sealed class QualityStore(
 {
     private const int PastDays = 30;
 
-    /// <summary>Records a drift and trains what is in service again, unless the message was here before.</summary>
+    /// <summary>Records a drift and retrains the champions, unless the message is a duplicate.</summary>
     public async Task AddOnceAsync(InboxEntry entry, FeatureDriftDetected drift, CancellationToken cancellation)
     {
         const string Sql = """
@@ -37,7 +37,7 @@ internal sealed class QualityStore(
         }
 
         await connection.ExecuteAsync(Sql, drift, cancellation);
-        // Always in the same order, so that two drifts at once do not wait for each other.
+        // Always in the same order, so that two concurrent drifts cannot deadlock.
         foreach (var model in TrainerCatalogue.All.Select(trainer => trainer.Model).Distinct().Order())
         {
             await retraining.QueueIfQuietAsync(connection, model, "drift", drift.Feature, cancellation);
@@ -47,10 +47,10 @@ internal sealed class QualityStore(
     }
 
     /// <summary>
-    /// Records a measurement, unless the message was here before; a champion that does worse than expected is
-    /// announced, and its recipe trained again.
+    /// Records a measurement, unless the message is a duplicate. If the champion performs worse than expected,
+    /// publishes that and retrains it.
     /// </summary>
-    /// <returns>What is worse than expected.</returns>
+    /// <returns>The metrics that are worse than expected.</returns>
     public async Task<IReadOnlyList<Degradation>> AddOnceAsync(
         InboxEntry entry, ModelOutcomesMeasured outcomes, CancellationToken cancellation)
     {
@@ -74,7 +74,7 @@ internal sealed class QualityStore(
         return found;
     }
 
-    /// <summary>Measurements of a model in service, newest first.</summary>
+    /// <summary>Returns the live measurements of a model, newest first.</summary>
     public async Task<IReadOnlyList<OutcomesRow>> ListOutcomesAsync(
         string model, int limit, CancellationToken cancellation)
     {

@@ -12,7 +12,8 @@ using Npgsql;
 namespace Ecom.Training.Storage;
 
 /// <summary>
-/// Ends a run that worked: the version, its verdict, the promotion and their messages, in one transaction.
+/// Completes a successful run by storing the version, its gate result, the promotion and their messages in one
+/// transaction.
 /// </summary>
 internal sealed class Registration(
     NpgsqlDataSource database,
@@ -24,7 +25,7 @@ internal sealed class Registration(
     TimeProvider clock)
 {
     /// <summary>Registers the version.</summary>
-    /// <returns>Null when the run is another replica's by now: nothing was changed.</returns>
+    /// <returns>Null if another replica has taken over the run, in which case nothing was changed.</returns>
     public async Task<VersionRow?> RegisterAsync(FinishedTraining finished, CancellationToken cancellation)
     {
         var (sha256, bytes) = await ArtefactStore.MeasureAsync(finished.Task.ArtefactFile, cancellation);
@@ -141,7 +142,7 @@ internal sealed class Registration(
     private static string ToJson<T>(T value) => JsonSerializer.Serialize(value, JsonSerializerOptions.Web);
 }
 
-/// <summary>What a run leaves to be registered.</summary>
+/// <summary>The output of a run that is ready to be registered.</summary>
 internal sealed record FinishedTraining
 {
     public required RunRow Run { get; init; }

@@ -7,7 +7,7 @@ using Npgsql;
 
 namespace Ecom.Training.Storage;
 
-/// <summary>Trains a champion's recipe again because something was noticed.</summary>
+/// <summary>Queues runs that retrain a champion with its own configuration.</summary>
 internal sealed class Retraining(
     NpgsqlDataSource database, RunStore runs, IOptions<TrainingOptions> options, TimeProvider clock)
 {
@@ -32,10 +32,14 @@ internal sealed class Retraining(
     }
 
     /// <summary>
-    /// Queues a run with the champion's recipe, if there is one, to start <see cref="TrainingOptions.RetrainPause"/>
-    /// after the last run for the same reason. If that run still waits, it serves this request too.
+    /// Queues a run with the champion's configuration, if there is one, to start
+    /// <see cref="TrainingOptions.RetrainPause"/> after the last run with the same reason. If that run is still queued,
+    /// it also satisfies this request.
     /// </summary>
-    /// <remarks>Postponed rather than dropped: fraud asks only once for a model that it has suspended.</remarks>
+    /// <remarks>
+    /// The run is postponed rather than dropped, because the fraud service sends only one request for a model that it
+    /// has suspended.
+    /// </remarks>
     public async Task QueueAfterPauseAsync(InboxEntry entry, NewRun run, CancellationToken cancellation)
     {
         const string Lock = "select from models where name = @Model for update";
@@ -66,7 +70,9 @@ internal sealed class Retraining(
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>Queues a run of the champion's recipe, as the other does in a transaction of its own.</summary>
+    /// <summary>
+    /// Queues a run with the champion's configuration in a new transaction, unless it was trained recently.
+    /// </summary>
     public async Task QueueIfQuietAsync(
         string model, string reason, string requestedBy, CancellationToken cancellation)
     {
@@ -77,9 +83,9 @@ internal sealed class Retraining(
     }
 
     /// <summary>
-    /// Queues a run of the champion's recipe in the connection's transaction, unless the model has no champion or that
-    /// recipe had a run within <see cref="TrainingOptions.RetrainPause"/>. A <see cref="FraudFallback"/> is followed
-    /// by a run of the trees that it stands in for.
+    /// Queues a run with the champion's configuration in the connection's transaction, unless the model has no champion
+    /// or that configuration had a run within <see cref="TrainingOptions.RetrainPause"/>. A <see cref="FraudFallback"/>
+    /// is followed by a run of the tree model that it substitutes for.
     /// </summary>
     /// <returns>True when a run was queued.</returns>
     public async Task<bool> QueueIfQuietAsync(
@@ -131,7 +137,7 @@ internal sealed class Retraining(
     }
 }
 
-/// <summary>A model in service, with what decides whether it is trained again.</summary>
+/// <summary>A served model with the data that determines whether it is retrained.</summary>
 internal sealed record ServedModel
 {
     public required string Model { get; init; }
@@ -140,10 +146,10 @@ internal sealed record ServedModel
     public required string Trainer { get; init; }
 
     /// <summary>
-    /// When the champion's recipe was last trained with success; runs of others make no champion newer.
+    /// When the champion's configuration was last trained successfully. Runs with other configurations do not count.
     /// </summary>
     public required DateTimeOffset RefreshedAt { get; init; }
 
-    /// <summary>Data set of the newest version of the champion's recipe.</summary>
+    /// <summary>The data set of the newest version with the champion's configuration.</summary>
     public required string NewestDataSet { get; init; }
 }

@@ -9,10 +9,10 @@ internal sealed record NewRun
 
     public required string Model { get; init; }
 
-    /// <summary>Why: "manual", "drift", "degradation", …</summary>
+    /// <summary>The reason, such as "manual", "drift" or "degradation".</summary>
     public required string Reason { get; init; }
 
-    /// <summary>Client of the key, or the message that asked.</summary>
+    /// <summary>The client name of the API key, or the type of the requesting message.</summary>
     public required string RequestedBy { get; init; }
 
     /// <summary>The trainer's complete options as JSON.</summary>
@@ -21,14 +21,14 @@ internal sealed record NewRun
     /// <summary>Trace that the run belongs to.</summary>
     public string? TraceParent { get; init; }
 
-    /// <summary>Its earliest start, until which later runs pass it; null for at once.</summary>
+    /// <summary>The earliest start, or null for immediately. Later runs can overtake it until then.</summary>
     public DateTimeOffset? NotBefore { get; init; }
 }
 
-/// <summary>How far a run is.</summary>
-/// <param name="Share">Share done, 0 to 1.</param>
-/// <param name="Stage">What is being done.</param>
-/// <param name="Predictions">What its models take, predicted; null before it is known.</param>
+/// <summary>The progress of a run.</summary>
+/// <param name="Share">The progress, from 0 to 1.</param>
+/// <param name="Stage">The current stage.</param>
+/// <param name="Predictions">The predicted time and memory of its fits, or null until they are known.</param>
 internal sealed record RunProgress(
     double Share, string Stage, IReadOnlyList<Runs.PredictedFit>? Predictions = null);
 

@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Training.Storage;
 
-/// <summary>The runs: table <c>runs</c>.</summary>
+/// <summary>Stores training runs in the table <c>runs</c>.</summary>
 internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
 {
     private const string Columns = """
@@ -15,8 +15,10 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
         ended_at
         """;
 
-    /// <summary>Queues a run in the connection's transaction, if it has one; a run id known already is left.</summary>
-    /// <returns>False when the run was there.</returns>
+    /// <summary>
+    /// Queues a run in the connection's transaction, if there is one. An existing run with the same ID is unchanged.
+    /// </summary>
+    /// <returns>False if the run already existed.</returns>
     public async Task<bool> QueueAsync(NpgsqlConnection connection, NewRun run, CancellationToken cancellation)
     {
         const string Sql = """
@@ -49,14 +51,14 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
             cancellation) == 1;
     }
 
-    /// <summary>Queues a run by itself.</summary>
+    /// <summary>Queues a run on a new connection.</summary>
     public async Task<bool> QueueAsync(NewRun run, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         return await QueueAsync(connection, run, cancellation);
     }
 
-    /// <summary>Queues the run that a message asks for, unless the message was here before.</summary>
+    /// <summary>Queues the run that a message requests, unless the message is a duplicate.</summary>
     public async Task QueueOnceAsync(InboxEntry entry, NewRun run, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -79,7 +81,7 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
     /// <param name="trainer">Only those of this trainer; null for all.</param>
     /// <param name="before">Only those with a smaller position; null for the newest.</param>
     /// <param name="limit">Maximum number.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="cancellation">Cancels the query.</param>
     public async Task<IReadOnlyList<RunRow>> ListAsync(
         string? state, string? trainer, long? before, int limit, CancellationToken cancellation)
     {
@@ -96,7 +98,7 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
         return await database.QueryAsync<RunRow>(Sql, new { state, trainer, before, limit }, cancellation);
     }
 
-    /// <summary>Models that have a run to do or to take over.</summary>
+    /// <summary>Returns the models that have a run to start or to take over.</summary>
     public async Task<IReadOnlyList<string>> ListModelsWithWorkAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -111,8 +113,8 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
     }
 
     /// <summary>
-    /// Takes the next run of a model whose lease is held: a run that still says "running" has lost its owner, for
-    /// an owner holds that lease.
+    /// Claims the next run of a model whose lease the caller holds. A run that is still "running" has lost its owner,
+    /// because an owner would hold that lease.
     /// </summary>
     public async Task<RunRow?> ClaimAsync(string model, string owner, CancellationToken cancellation)
     {
@@ -132,8 +134,8 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
             Sql, new { model, owner, Now = clock.GetUtcNow() }, cancellation);
     }
 
-    /// <summary>Tells how far a run is.</summary>
-    /// <returns>True when it is to be cancelled, or is no longer this owner's.</returns>
+    /// <summary>Saves the progress of a run.</summary>
+    /// <returns>True if the run should be cancelled or no longer belongs to this owner.</returns>
     public async Task<bool> ReportAsync(
         Guid runId, string owner, RunProgress reached, string log, CancellationToken cancellation)
     {
@@ -161,7 +163,7 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
     }
 
     /// <summary>Ends a run that this owner holds.</summary>
-    /// <returns>False when another has it by now: change nothing.</returns>
+    /// <returns>False if another owner has taken over the run, in which case the caller must change nothing.</returns>
     public async Task<bool> EndAsync(
         NpgsqlConnection connection, Guid runId, string owner, RunEnd end, CancellationToken cancellation)
     {
@@ -194,7 +196,7 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
         return await EndAsync(connection, runId, owner, end, cancellation);
     }
 
-    /// <summary>Gives a run back when its owner stops, so that it counts as not begun.</summary>
+    /// <summary>Returns a run to the queue when its owner stops, without counting the attempt.</summary>
     public async Task GiveBackAsync(Guid runId, string owner, CancellationToken cancellation)
     {
         const string Sql = """
@@ -206,7 +208,7 @@ internal sealed class RunStore(NpgsqlDataSource database, TimeProvider clock)
         await database.ExecuteAsync(Sql, new { runId, owner }, cancellation);
     }
 
-    /// <summary>Cancels a queued run at once and asks the owner of a running one to do so.</summary>
+    /// <summary>Cancels a queued run immediately, or signals the owner of a running one to cancel it.</summary>
     /// <returns>The run afterwards; null if there is none.</returns>
     public async Task<RunRow?> CancelAsync(Guid runId, CancellationToken cancellation)
     {

@@ -1,6 +1,6 @@
 namespace Ecom.Training.Storage;
 
-/// <summary>A row of <c>versions</c> with its aliases; it never changes but for those.</summary>
+/// <summary>A row of <c>versions</c> with its aliases. Only the aliases ever change.</summary>
 internal sealed record VersionRow
 {
     public required string Model { get; init; }
@@ -15,10 +15,10 @@ internal sealed record VersionRow
 
     public required string Options { get; init; }
 
-    /// <summary>What the run chose by searching, as JSON; null if there was nothing to choose.</summary>
+    /// <summary>The settings that the run's search selected as JSON, or null if there was no search.</summary>
     public string? Settled { get; init; }
 
-    /// <summary>Name of the metric that decides.</summary>
+    /// <summary>The name of the primary metric.</summary>
     public required string Metric { get; init; }
 
     public required string Metrics { get; init; }
@@ -31,7 +31,7 @@ internal sealed record VersionRow
 
     public required bool PassedGate { get; init; }
 
-    /// <summary>Why the gate let it pass or not.</summary>
+    /// <summary>The reason why the version passed or failed the gate.</summary>
     public required string Verdict { get; init; }
 
     public required string DataSet { get; init; }
@@ -68,7 +68,7 @@ internal sealed record PromotionRow
     public required DateTimeOffset PromotedAt { get; init; }
 }
 
-/// <summary>A model at a glance.</summary>
+/// <summary>A summary of a model with its champion and challenger.</summary>
 internal sealed record ModelRow
 {
     /// <summary>The model's name.</summary>
@@ -84,7 +84,7 @@ internal sealed record ModelRow
     public int? Challenger { get; init; }
 }
 
-/// <summary>What became of a wish to change the champion.</summary>
+/// <summary>The result of a request to change the champion.</summary>
 internal enum ChampionChange
 {
     Done,

@@ -4,7 +4,10 @@ using Ecom.Algorithms.Recommendation.Tuning;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Vectors of customers and products whose product predicts interest, from implicit feedback.</summary>
+/// <summary>
+/// Trains alternating least squares on implicit feedback. The dot product of a customer's and a product's vector
+/// predicts interest.
+/// </summary>
 internal sealed class AlsTrainer : RecommenderTrainer
 {
     private const double ValidationShare = 0.15;

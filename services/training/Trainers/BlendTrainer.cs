@@ -6,12 +6,14 @@ using Ecom.Training.Runs;
 namespace Ecom.Training.Trainers;
 
 /// <summary>
-/// The default recommender: every method tuned within a stated budget of work, blended by what they reach.
+/// Trains the default recommender, which tunes its methods within a work budget and blends them by their validation
+/// results.
 /// </summary>
 /// <remarks>
-/// Settings and weights are chosen on the newest share of the training part, once a run; the fit on everything takes
-/// them over, and so does a later run that measures this version as champion. The search ends by work predicted, not by
-/// the clock: the same data, options and seed give the same blend, unless the run's log says that it was cut short.
+/// Settings and weights are chosen once per run, on the newest share of the training set. The final fit reuses them,
+/// and so does a later run that measures this version as champion. The search is limited by predicted work rather than
+/// elapsed time. The same data, options and seed therefore give the same blend, unless the run's log says that the
+/// search was cut short.
 /// </remarks>
 internal sealed class BlendTrainer : RecommenderTrainer
 {
@@ -40,12 +42,12 @@ internal sealed class BlendTrainer : RecommenderTrainer
         if (split.IsEmpty)
         {
             throw new TrainingException(
-                "Nothing to choose settings on: in the newest part no customer with a history took up a new product. "
+                "Nothing to choose settings on: in the newest part no customer with a history chose a new product. "
                 + "Import a longer history, or set validationShare so that the cut lies between events.");
         }
 
         var weights = LearntWeights.Of(split, own, threads, report, cancellation);
-        // On a machine ten times as slow as predicted so late an end is worse than another model.
+        // On a machine ten times slower than predicted, finishing in time matters more than a reproducible model.
         var (started, limit) = (TimeProvider.System.GetTimestamp(), BrakeAt * TimeSpan.FromSeconds(own.SearchSeconds));
         var tuned = RecommenderTuning.Tune(
             split.Known.With(weights).ToTrainingSet(),
@@ -66,7 +68,7 @@ internal sealed class BlendTrainer : RecommenderTrainer
     {
         var own = (BlendOptions)options;
         var tuned = own.Settled?.Blend
-            ?? throw new InvalidOperationException("A blend is settled before it is fitted.");
+            ?? throw new InvalidOperationException("A blend must be tuned before it is fitted.");
         return tuned.Fit(data.ToTrainingSet(), threads, own.Seed, cancellation);
     }
 

@@ -4,25 +4,25 @@ using Ecom.Training.Data;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>What is known before a time, and what followed, which is to be predicted.</summary>
+/// <summary>A split by time into the known history and the later events to predict.</summary>
 /// <remarks>
-/// Where purchases are known among other kinds, they are what is predicted: a product that was only looked at is still
-/// to
-/// be recommended, one that was bought is not. Otherwise everything new is predicted, and nothing known is recommended.
+/// If the data has purchases and other event kinds, purchases are the target. A viewed product can then still be
+/// recommended, but a purchased one cannot. Otherwise, every new interaction is a target, and no known product is
+/// recommended.
 /// </remarks>
 internal sealed record DataSplit
 {
     public required RecommenderData Known { get; init; }
 
-    /// <summary>What customers with a history took up afterwards.</summary>
+    /// <summary>The later interactions of customers who have a history.</summary>
     public required Interactions Wanted { get; init; }
 
-    /// <summary>What is never recommended to a customer; null for all that is known.</summary>
+    /// <summary>The products never to recommend to each customer, or null to exclude all known ones.</summary>
     public Interactions? Excluded { get; init; }
 
     public bool IsEmpty => Known.Matrix.Count == 0 || Wanted.Count == 0;
 
-    /// <summary>Splits by time: strictly before the cut is known.</summary>
+    /// <summary>Splits by time. Events strictly before the cut are known.</summary>
     public static DataSplit At(RecommenderData data, DateTimeOffset cut)
     {
         var known = data.WithEvents([.. data.Events.Where(one => one.At < cut)]);

@@ -5,7 +5,7 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Trainers that need libtorch; they say at once when this machine cannot load it.</summary>
+/// <summary>The base class of trainers that need libtorch. They fail immediately if it cannot be loaded.</summary>
 internal abstract class DeepTrainer : RecommenderTrainer
 {
     /// <summary>Name of <see cref="TrainingOptions.TorchPath"/> in the training process.</summary>
@@ -18,7 +18,7 @@ internal abstract class DeepTrainer : RecommenderTrainer
         TrainingProgress progress,
         CancellationToken cancellation)
     {
-        // Before hours of data are read.
+        // Fail before spending a long time reading data.
         LoadTorch();
         return base.TrainAsync(task, source, artefact, progress, cancellation);
     }
@@ -29,23 +29,23 @@ internal abstract class DeepTrainer : RecommenderTrainer
     protected sealed override IRecommender Fit(
         RecommenderData data, TrainerOptions options, int threads, CancellationToken cancellation)
     {
-        // As champion or baseline of another trainer's run it is the first to need it.
+        // As the champion or a baseline in another trainer's run, this may be the first use of libtorch.
         LoadTorch();
         return Fit(data, options, (_, stage) => data.OnStage?.Invoke(stage), cancellation);
     }
 
-    /// <summary>What a fit takes at most.</summary>
+    /// <summary>Returns an upper bound on the cost of a fit.</summary>
     protected abstract TrainingCost CostOf(DataShape shape, RecommenderOptions options);
 
     /// <summary>Fits the network.</summary>
-    /// <param name="data">What it may know.</param>
+    /// <param name="data">The training data.</param>
     /// <param name="options">This trainer's options.</param>
-    /// <param name="onEpoch">Called with share done and stage.</param>
+    /// <param name="onEpoch">Called with the progress and the stage.</param>
     /// <param name="cancellation">Stops the fit.</param>
     protected abstract IRecommender Fit(
         RecommenderData data, TrainerOptions options, Action<double, string> onEpoch, CancellationToken cancellation);
 
-    // To compute on one thread: with more the same seed would not give the same bytes.
+    // Uses one thread, because with more the same seed would not produce identical bytes.
     public static void LoadTorch()
     {
         try

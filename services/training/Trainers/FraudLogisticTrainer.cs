@@ -3,7 +3,7 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Logistic regression: few weights, each of which can be read.</summary>
+/// <summary>Trains a logistic regression, which has few weights and is easy to interpret.</summary>
 internal sealed class FraudLogisticTrainer : FraudTrainer
 {
     public const string TrainerName = "fraud-logistic";

@@ -2,21 +2,29 @@ using Ecom.Algorithms.Fraud;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>How long a part of the payments must be. It counts frauds and never looks at a score.</summary>
-/// <param name="Days">Its length.</param>
-/// <param name="WhyNoLonger">A sentence and a space if it has too few frauds and did not grow; else empty.</param>
+/// <summary>The length of a window of payments. It is chosen by counting frauds and never depends on scores.</summary>
+/// <param name="Days">The length in days.</param>
+/// <param name="WhyNoLonger">
+/// If the window has too few frauds and was not extended, a sentence that explains why, followed by a space. Otherwise
+/// empty.
+/// </param>
 internal sealed record FraudSpan(int Days, string WhyNoLonger = "")
 {
     public const long Day = 86_400_000;
     private const int MostDays = 365;
 
-    /// <summary>The fewest days before an instant that have enough frauds and leave enough; else the least.</summary>
+    /// <summary>
+    /// Returns the shortest window before an instant that has enough frauds and leaves enough for training, or else the
+    /// minimum window.
+    /// </summary>
     /// <param name="table">Payments.</param>
-    /// <param name="endMs">Where the days end.</param>
-    /// <param name="knownMs">Labels that arrived later have no part.</param>
-    /// <param name="least">Days that are taken in any case.</param>
-    /// <param name="frauds">How many are enough.</param>
-    /// <param name="leavesEnough">Whether enough is left to learn from if the days begin at an instant.</param>
+    /// <param name="endMs">The end of the window.</param>
+    /// <param name="knownMs">Labels that arrived after this time are ignored.</param>
+    /// <param name="least">The minimum number of days.</param>
+    /// <param name="frauds">The required number of frauds.</param>
+    /// <param name="leavesEnough">
+    /// Returns whether enough training data remains if the window starts at a given instant.
+    /// </param>
     public static FraudSpan Of(
         FraudTable table, long endMs, long knownMs, int least, int frauds, Func<long, bool> leavesEnough)
     {
@@ -36,7 +44,7 @@ internal sealed record FraudSpan(int Days, string WhyNoLonger = "")
         return new FraudSpan(least, $"No span of up to {most} days has enough. ");
     }
 
-    /// <summary>Frauds among the payments before an instant, by the labels that had arrived at another.</summary>
+    /// <summary>Counts the frauds among the payments before one instant, using the labels known at another.</summary>
     public static int FraudsBefore(FraudTable table, long endMs, long knownMs) =>
         table.LabelsAt(..table.FirstAt(endMs), knownMs).AsSpan().Count(true);
 }

@@ -5,21 +5,21 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>What every candidate of a run is measured on: the newest days whose labels have matured.</summary>
+/// <summary>The test set that every candidate of a run is measured on: the newest days with mature labels.</summary>
 /// <remarks>
-/// A candidate is fitted as of the first of these days, on labels that had arrived by then; what is known now says how
-/// good it was.
+/// A candidate is fitted as of the first of these days, on the labels that had arrived by then. It is evaluated against
+/// the current labels.
 /// </remarks>
 internal sealed class FraudTest
 {
     private readonly FraudTable _all;
     private readonly Range _rows;
 
-    /// <summary>Holds out the test part.</summary>
+    /// <summary>Holds out the test set.</summary>
     /// <param name="history">All payments.</param>
-    /// <param name="maturity">After how long a payment without a label counts as genuine.</param>
-    /// <param name="options">Of the run.</param>
-    /// <exception cref="TrainingException">Too few frauds are known in it.</exception>
+    /// <param name="maturity">The time after which an unlabelled payment counts as genuine.</param>
+    /// <param name="options">The run's options.</param>
+    /// <exception cref="TrainingException">The test set has too few known frauds.</exception>
     public FraudTest(PaymentHistory history, TimeSpan maturity, FraudOptions options)
     {
         _all = history.All;
@@ -54,25 +54,25 @@ internal sealed class FraudTest
         };
     }
 
-    /// <summary>Where it begins, milliseconds since 1970.</summary>
+    /// <summary>The start of the test set, in Unix milliseconds.</summary>
     public long CutMs { get; }
 
-    /// <summary>Where it begins.</summary>
+    /// <summary>The start of the test set.</summary>
     public DateTimeOffset Cut => DateTimeOffset.FromUnixTimeMilliseconds(CutMs);
 
-    /// <summary>The payments before it, with the labels that had arrived by its start.</summary>
+    /// <summary>The payments before the test set, with the labels that had arrived by its start.</summary>
     public FraudTable Known { get; }
 
-    /// <summary>Judges scores of its payments by what is known now.</summary>
+    /// <summary>Evaluates scores for the test payments against the current labels.</summary>
     public FraudJudge Judge { get; }
 
-    /// <summary>What the rules made of its payments.</summary>
+    /// <summary>The rules' scores for the test payments.</summary>
     public double[] RuleScores { get; }
 
-    /// <summary>What a figure rests on.</summary>
+    /// <summary>The numbers of payments, frauds and days that the metrics are based on.</summary>
     public IReadOnlyDictionary<string, double> Counts { get; }
 
-    /// <summary>What a model makes of its payments.</summary>
+    /// <summary>Returns a model's scores for the test payments.</summary>
     public double[] Score(FraudModel model)
     {
         var rows = _all.Rows(_rows).Span;
@@ -85,7 +85,7 @@ internal sealed class FraudTest
         return scores;
     }
 
-    // More days than were asked for only if, when they began, enough frauds were known to fit and to calibrate on.
+    // The window is only extended if enough frauds for fitting and calibration were known at its start.
     private static FraudSpan SpanOf(PaymentHistory history, long endMs, TimeSpan maturity, FraudOptions options) =>
         FraudSpan.Of(
             history.All,

@@ -8,11 +8,13 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Trainers of model "fraud": split by time, labels only as they had arrived, refit on what is known now.
+/// <summary>
+/// The base class of trainers for the model "fraud". They split by time, use labels only as of their arrival, and refit
+/// on all current data.
 /// </summary>
 /// <remarks>
-/// The artefact is a <see cref="FraudModel"/>: probability with reasons, and how odd a payment is. A baseline that is
-/// another trainer learns from the same days and labels, by its own defaults.
+/// The artefact is a <see cref="FraudModel"/>, which provides a probability with reasons and an anomaly score. A
+/// baseline that is another trainer uses the same days and labels with its own defaults.
 /// </remarks>
 internal abstract class FraudTrainer : Trainer
 {
@@ -24,7 +26,7 @@ internal abstract class FraudTrainer : Trainer
 
     public override DataFeed Feed => DataFeed.Payments;
 
-    /// <summary>How the margins are fitted.</summary>
+    /// <summary>Returns the configuration for fitting the margins.</summary>
     /// <param name="options">This trainer's options.</param>
     protected abstract FraudRecipe RecipeOf(FraudOptions options);
 
@@ -79,7 +81,7 @@ internal abstract class FraudTrainer : Trainer
                 ? [PredictionOf(Other(champion.Trainer), champion.Options)] : [])
             .Append(PredictionOf(this, run.Task.Options))
             .ToList();
-        // Each vector is there twice: as it is, and among those that were known when the test part began.
+        // Each vector is stored twice: in the full history and in the payments known at the start of the test set.
         new Forecast(predictions, 2L * rows * width * sizeof(float))
             .Tell(run.Task.MemoryLimitMegabytes, run.Progress);
 
@@ -136,7 +138,7 @@ internal abstract class FraudTrainer : Trainer
     private sealed record Measured(IReadOnlyDictionary<string, double> Metrics, double[] Scores);
 }
 
-/// <summary>What all fits of one run of a <see cref="FraudTrainer"/> share.</summary>
+/// <summary>The state that all fits in one run of a <see cref="FraudTrainer"/> share.</summary>
 internal sealed record FraudRun
 {
     public required TrainingTask Task { get; init; }
@@ -173,7 +175,7 @@ internal sealed record FraudRun
         };
     }
 
-    // What the run looks at is the run's; how is the recipe's own.
+    // The run determines which data is used, and the configuration determines how it is fitted.
     public FraudRecipe Complete(FraudRecipe recipe, FraudOptions options) => recipe with
     {
         LabelMaturity = Maturity,

@@ -4,7 +4,9 @@ using Ecom.Algorithms.Recommendation.Tuning;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Products like those of the history, by the people who took up both.</summary>
+/// <summary>
+/// Trains item-based nearest neighbours. Products are similar if the same customers interacted with both.
+/// </summary>
 internal sealed class ItemKnnTrainer : RecommenderTrainer
 {
     public const string TrainerName = "item-knn";

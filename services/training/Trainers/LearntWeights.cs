@@ -6,11 +6,11 @@ using Ecom.Training.Data;
 namespace Ecom.Training.Trainers;
 
 /// <summary>
-/// What a view, favourite, cart or review counts compared with a purchase, learnt on validation purchases.
+/// Learns the weight of a view, favourite, cart addition or review relative to a purchase, using validation purchases.
 /// </summary>
 /// <remarks>
-/// Judged by the random walk, which has no starting point of its own to be lucky with, within a budget of predicted
-/// work.
+/// Weights are evaluated with the random walk model, which does not depend on a random initialisation, within a budget
+/// of predicted work.
 /// </remarks>
 internal static class LearntWeights
 {
@@ -20,8 +20,10 @@ internal static class LearntWeights
 
     private static readonly Recipe _judge = new(RandomWalk.KindName, new Dictionary<string, double>());
 
-    /// <summary>Learns.</summary>
-    /// <returns>Weight by kind; null where there are no other kinds, or too few purchases to judge by.</returns>
+    /// <summary>Learns the weights.</summary>
+    /// <returns>
+    /// The weight of each kind, or null if there are no other kinds or too few purchases to evaluate on.
+    /// </returns>
     public static IReadOnlyDictionary<string, double>? Of(
         DataSplit split,
         RecommenderOptions options,
@@ -48,7 +50,7 @@ internal static class LearntWeights
         return weights;
     }
 
-    // What the feature store sends, compared with a purchase.
+    // Starts from the feature store's weights, relative to a purchase.
     private static Dictionary<string, double> Start(RecommenderData data)
     {
         var most = data.Kinds.Select((kind, at) => (kind, Weight: data.Events

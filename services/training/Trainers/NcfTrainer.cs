@@ -11,23 +11,23 @@ internal sealed record NcfOptions : RecommenderOptions
     [Range(1, 512)]
     public int Factors { get; init; } = 32;
 
-    /// <summary>Products drawn at random for each one of a history. Default 4.</summary>
+    /// <summary>The number of random negative products per product in a history. Default 4.</summary>
     [Range(1, 100)]
     public int Negatives { get; init; } = 4;
 
-    /// <summary>Step length. Default 0.002.</summary>
+    /// <summary>The learning rate. Default 0.002.</summary>
     [Range(0.000001, 1.0)]
     public double LearningRate { get; init; } = 0.002;
 
-    /// <summary>Histories a step. Default 64.</summary>
+    /// <summary>The number of histories per step. Default 64.</summary>
     [Range(1, 10_000)]
     public int BatchSize { get; init; } = 64;
 
-    /// <summary>Most epochs; training stops early. Default 30.</summary>
+    /// <summary>The maximum number of epochs. Training can stop earlier. Default 30.</summary>
     [Range(1, 10_000)]
     public int Epochs { get; init; } = 30;
 
-    /// <summary>Epochs without a better validation after which training stops. Default 4.</summary>
+    /// <summary>The number of epochs without validation improvement after which training stops. Default 4.</summary>
     [Range(1, 1_000)]
     public int Patience { get; init; } = 4;
 }

@@ -4,7 +4,7 @@ using Ecom.Algorithms.Recommendation.Tuning;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>The same list for everybody, by interactions that fade with age: the baseline.</summary>
+/// <summary>Trains the baseline, which is one list for all visitors, ranked by time-decayed interactions.</summary>
 internal sealed class PopularityTrainer : RecommenderTrainer
 {
     public const string TrainerName = "popularity";

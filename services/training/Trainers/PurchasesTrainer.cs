@@ -8,10 +8,12 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Trainer of model "purchases": who orders again within 30 and 90 days, and for how much.</summary>
+/// <summary>
+/// Trains the model "purchases", which predicts who orders again within 30 and 90 days and how much they spend.
+/// </summary>
 /// <remarks>
-/// Measured on the newest 30 days, which the models have not seen: how well the probabilities separate those who
-/// ordered from those who did not. The baseline is what a shop does by hand, to sort by the last order.
+/// It is measured on the newest 30 days, which are held out, by how well the probabilities separate customers who
+/// ordered from those who did not. The baseline is the usual manual approach of sorting by the last order.
 /// </remarks>
 internal sealed class PurchasesTrainer : Trainer
 {
@@ -19,7 +21,7 @@ internal sealed class PurchasesTrainer : Trainer
     private const int Soon = 30;
     private const int Later = 90;
 
-    // As far as the oldest example looks back, which is older than what it predicts.
+    // Covers the look-back window of the oldest training example, which precedes the period that it predicts.
     private const int VisitDays = 240;
     private const long Hour = 3_600_000;
     private const long Day = 24 * Hour;
@@ -77,7 +79,7 @@ internal sealed class PurchasesTrainer : Trainer
         TrainingProgress progress,
         CancellationToken cancellation)
     {
-        // Visits are known by the hour: at a full one, each lies wholly before or after it.
+        // Visits have hourly resolution, so a cut on a full hour never splits one.
         var now = ((dataSet.To.ToUnixTimeMilliseconds() / Hour) + 1) * Hour;
         var cut = now - (Soon * Day);
         progress.Report(0.2, $"learning from {customers.Length} customers until 30 days ago");
@@ -108,7 +110,7 @@ internal sealed class PurchasesTrainer : Trainer
             new CustomerRecipe { Days = days, Seed = options.Seed }.Fit(customers, until, cancellation);
     }
 
-    // Equal rows in whatever order they come.
+    // The result does not depend on the order of the rows.
     private static async Task<Dictionary<string, CustomerVisit[]>> ReadVisitsAsync(
         DataSource source, CancellationToken cancellation)
     {
@@ -127,7 +129,7 @@ internal sealed class PurchasesTrainer : Trainer
     private static CustomerOrder Order(OrderLine order) => new(
         order.At.ToUnixTimeMilliseconds(), Math.Max(0, order.Kept), order.Lines.Count, order.Lines.Count);
 
-    // Without a model the latest come first.
+    // Without a model, customers are ranked by their most recent order.
     private static Dictionary<string, double> Measure(CustomerModel? model, CustomerPast[] customers, long cut)
     {
         var known = customers.Where(past => past.Orders[0].AtMs < cut).ToArray();
@@ -141,7 +143,7 @@ internal sealed class PurchasesTrainer : Trainer
         bool[] came = Array.ConvertAll(known, past => past.Orders[^1].AtMs >= cut);
         if (came.Distinct().Count() < 2)
         {
-            throw new CustomerDataException("Of the customers known 30 days ago all ordered since, or none did.");
+            throw new CustomerDataException("All or none of the customers known 30 days ago have ordered since.");
         }
 
         var metrics = new Dictionary<string, double>
@@ -160,7 +162,7 @@ internal sealed class PurchasesTrainer : Trainer
         return metrics;
     }
 
-    // Share of all money since the cut that came from the tenth who are expected to spend most; a tenth by chance.
+    // The share of revenue since the cut that came from the top tenth by predicted spend. A random ranking gives 0.1.
     private static double MoneyOfBestTenth(
         CustomerPast[] known, (double Buys, double Spends)[] predicted, long cut)
     {
@@ -182,7 +184,7 @@ internal sealed record VisitLine
     /// <summary>Start of the hour.</summary>
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>From when on it was known whose it was.</summary>
+    /// <summary>When the visit was attributed to the customer.</summary>
     public required DateTimeOffset KnownAt { get; init; }
 
     public int Views { get; init; }

@@ -11,9 +11,9 @@ namespace Ecom.Training.Trainers;
 /// Trainer of model "ratings": matrix factorisation of explicit ratings by stochastic gradient descent.
 /// </summary>
 /// <remarks>
-/// Measured as it serves: what a customer will rate is predicted from the ratings that this customer gave before the
-/// test part. The version is decided by the share of the variance that it explains, which is more where the root mean
-/// squared error is less, and 0 for the global mean.
+/// It is measured the way it is served: a customer's rating is predicted from their ratings before the test set. The
+/// primary metric is the share of variance explained, which rises as the root mean squared error falls and is 0 for the
+/// global mean.
 /// </remarks>
 internal sealed class RatingsTrainer : Trainer
 {
@@ -113,7 +113,7 @@ internal sealed class RatingsTrainer : Trainer
         return RatingFactorisation.Fit(matrix, settings, cancellation).ToModel(products.Ids);
     }
 
-    // The squared error of each rating of the test part.
+    // Returns the squared error of each rating in the test set.
     private static double[] ErrorsOf(RatingModel model, RatingLine[] known, RatingLine[] test)
     {
         var own = NewestOf(known).ToLookup(one => one.Who, one => (one.ProductId, one.Rating));
@@ -127,7 +127,7 @@ internal sealed class RatingsTrainer : Trainer
         ["ratings"] = errors.Length,
     };
 
-    // Customer by customer, since the ratings of one have much in common; the mean is the difference in r2.
+    // Resamples by customer, because one customer's ratings are correlated. The mean is the difference in r2.
     private static ConfidenceInterval GainOf(
         RatingLine[] test, double[] own, double[] champion, double variance, int seed)
     {
@@ -139,7 +139,7 @@ internal sealed class RatingsTrainer : Trainer
         return Bootstrap.OfMean(Array.ConvertAll(gains, gain => gain * scale), Level, Resamples, seed);
     }
 
-    // Whoever changes their mind has one opinion.
+    // Only a customer's newest rating of a product counts.
     private static IEnumerable<RatingLine> NewestOf(RatingLine[] ratings) => ratings
         .GroupBy(one => (one.Who, one.ProductId))
         .Select(pair => pair.Last())
@@ -148,19 +148,19 @@ internal sealed class RatingsTrainer : Trainer
 
 internal sealed record RatingsOptions : TrainerOptions
 {
-    /// <summary>Length of the vectors; 0 leaves mean and biases. Default 32.</summary>
+    /// <summary>The number of latent factors. With 0, only the mean and biases are used. Default 32.</summary>
     [Range(0, 512)]
     public int Factors { get; init; } = 32;
 
-    /// <summary>Weight of the squared length of a vector. Default 0.1.</summary>
+    /// <summary>The L2 penalty on the vectors. Default 0.1.</summary>
     [Range(0.0, 100.0)]
     public float Regularisation { get; init; } = 0.1f;
 
-    /// <summary>Share of the ratings, the newest, that is held out to measure on. Default 0.2.</summary>
+    /// <summary>The share of the newest ratings that is held out for testing. Default 0.2.</summary>
     [Range(0.01, 0.9)]
     public double TestShare { get; init; } = 0.2;
 
-    /// <summary>With fewer ratings a run fails. Default 100.</summary>
+    /// <summary>The minimum number of ratings. A run with fewer fails. Default 100.</summary>
     [Range(10, int.MaxValue)]
     public int MinimumRatings { get; init; } = 100;
 }

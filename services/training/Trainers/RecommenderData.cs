@@ -5,13 +5,13 @@ using Ecom.Training.Data;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>What a recommender is fitted on.</summary>
+/// <summary>The data that a recommender is fitted on.</summary>
 internal sealed record RecommenderData
 {
     /// <summary>Customers × products.</summary>
     public required Interactions Matrix { get; init; }
 
-    /// <summary>The same, with times, ascending.</summary>
+    /// <summary>The same interactions with their times, in ascending order.</summary>
     public required IReadOnlyList<TimedInteraction> Events { get; init; }
 
     /// <summary>Number of customers.</summary>
@@ -20,13 +20,13 @@ internal sealed record RecommenderData
     /// <summary>Id of each product.</summary>
     public required IReadOnlyList<string> Products { get; init; }
 
-    /// <summary>Products × what they are; null if nothing is known of them.</summary>
+    /// <summary>The products × attributes matrix, or null if no attributes are known.</summary>
     public Interactions? Attributes { get; init; }
 
-    /// <summary>Kinds of behaviour; their places are the kinds of <see cref="Events"/>.</summary>
+    /// <summary>The event kinds, indexed by the kinds of <see cref="Events"/>.</summary>
     public required IReadOnlyList<string> Kinds { get; init; }
 
-    /// <summary>Called with the progress of a long fit; null if nobody listens.</summary>
+    /// <summary>An optional callback for the progress of a long fit.</summary>
     public Action<string>? OnStage { get; init; }
 
     public static RecommenderData Of(InteractionHistory history) => new()
@@ -40,8 +40,8 @@ internal sealed record RecommenderData
     };
 
     /// <summary>
-    /// The same without products that their customers disliked, by the newest review of each: whoever bought one and
-    /// was disappointed does not recommend it, nor others because of it.
+    /// Returns the data without the products that a customer disliked in their newest review. A disappointing purchase
+    /// should not promote that product or similar ones.
     /// </summary>
     public RecommenderData Liked()
     {
@@ -56,9 +56,11 @@ internal sealed record RecommenderData
             [.. Events.Where(one => one.Weight > 0 && !disliked.Contains((one.User, one.Item)))]);
     }
 
-    /// <summary>The same with what each kind of event counts; null leaves what the feature store sends.</summary>
-    /// <remarks>Within a kind events keep their proportion: a review of three stars is three fifths of one of
-    /// five.</remarks>
+    /// <summary>Returns the data reweighted by event kind. Null retains the feature store's weights.</summary>
+    /// <remarks>
+    /// Events of one kind keep their proportions. A three-star review has three fifths of the weight of a five-star
+    /// review.
+    /// </remarks>
     public RecommenderData With(IReadOnlyDictionary<string, double>? weights)
     {
         if (weights is null)
@@ -84,11 +86,11 @@ internal sealed record RecommenderData
         Matrix = ToMatrix(events, Customers, Products.Count, one => one.Weight),
     };
 
-    /// <summary>The events added up, each with a weight of the caller's.</summary>
+    /// <summary>Sums the events into a matrix, using the given weight function.</summary>
     public Interactions Weigh(Func<TimedInteraction, float> weight) =>
         ToMatrix(Events, Customers, Products.Count, weight);
 
-    /// <summary>With histories in time order.</summary>
+    /// <summary>Returns a training set with the histories in time order.</summary>
     public TrainingSet ToTrainingSet() => new(
         Matrix,
         HistorySet.InOrder(Customers, [.. Events.Select(one => (one.User, one.Item, one.Weight))]),
@@ -97,7 +99,7 @@ internal sealed record RecommenderData
         Attributes = Attributes,
     };
 
-    /// <summary>The events added up.</summary>
+    /// <summary>Sums events into a customers × products matrix.</summary>
     public static Interactions ToMatrix(
         IReadOnlyList<TimedInteraction> events, int customers, int products, Func<TimedInteraction, float> weight) =>
         Interactions.Create(

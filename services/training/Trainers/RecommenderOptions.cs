@@ -4,18 +4,18 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>What the trainers of recommenders share.</summary>
+/// <summary>The options that all recommender trainers share.</summary>
 internal abstract record RecommenderOptions : TrainerOptions
 {
-    /// <summary>Share of the interactions, the newest, that is held out to measure on. Default 0.2.</summary>
+    /// <summary>The share of the newest interactions that is held out for testing. Default 0.2.</summary>
     [Range(0.01, 0.9)]
     public double TestShare { get; init; } = 0.2;
 
-    /// <summary>With fewer interactions a run fails. Default 100.</summary>
+    /// <summary>The minimum number of interactions. A run with fewer fails. Default 100.</summary>
     [Range(1, int.MaxValue)]
     public int MinimumInteractions { get; init; } = 100;
 
-    /// <summary>What a search settled on; never given.</summary>
+    /// <summary>The settings that a search selected. Callers cannot provide them.</summary>
     [JsonIgnore]
     public SettledRecipe? Settled { get; init; }
 }
@@ -29,7 +29,7 @@ internal sealed record PopularityOptions : RecommenderOptions
 
 internal sealed record ItemKnnOptions : RecommenderOptions
 {
-    /// <summary>How users are weighed: Cosine, TfIdf or Bm25. Default TfIdf.</summary>
+    /// <summary>The weighting of users: Cosine, TfIdf or Bm25. Default TfIdf.</summary>
     [JsonConverter(typeof(JsonStringEnumConverter<NeighbourWeighting>))]
     public NeighbourWeighting Weighting { get; init; } = NeighbourWeighting.TfIdf;
 
@@ -37,7 +37,7 @@ internal sealed record ItemKnnOptions : RecommenderOptions
     [Range(1, 1_000)]
     public int Neighbours { get; init; } = 100;
 
-    /// <summary>Damps similarities that rest on few customers; 0 is off. Default 0.</summary>
+    /// <summary>Shrinks similarities that are based on few customers. 0 disables it. Default 0.</summary>
     [Range(0.0, 10_000.0)]
     public double Shrinkage { get; init; }
 }
@@ -48,7 +48,7 @@ internal sealed record AlsOptions : RecommenderOptions
     [Range(1, 512)]
     public int Factors { get; init; } = 64;
 
-    /// <summary>Weight of the squared length of a vector, times its frequency scale. Default 0.003.</summary>
+    /// <summary>The L2 penalty on a vector, which is multiplied by its frequency scale. Default 0.003.</summary>
     [Range(0.000001, 10_000.0)]
     public float Regularisation { get; init; } = 0.003f;
 
@@ -56,7 +56,9 @@ internal sealed record AlsOptions : RecommenderOptions
     [Range(0.000001, 10.0)]
     public float UnobservedWeight { get; init; } = 0.1f;
 
-    /// <summary>How regularisation grows with the entries of a row: 0 not, 1 in proportion. Default 1.</summary>
+    /// <summary>
+    /// How regularisation scales with the entries of a row: 0 is constant and 1 is proportional. Default 1.
+    /// </summary>
     [Range(0.0, 2.0)]
     public float FrequencyExponent { get; init; } = 1;
 
@@ -68,17 +70,17 @@ internal sealed record AlsOptions : RecommenderOptions
 internal sealed record BlendOptions : RecommenderOptions
 {
     /// <summary>
-    /// Work for the search of settings, in seconds of a core of the reference machine. The clock stops it at ten times
-    /// that. Default 60.
+    /// The work budget of the hyperparameter search, in core seconds of the reference machine. The search stops if it
+    /// takes ten times as long. Default 60.
     /// </summary>
     [Range(1, 86_400)]
     public int SearchSeconds { get; init; } = 60;
 
-    /// <summary>Share of the training part, the newest, on which settings are chosen. Default 0.15.</summary>
+    /// <summary>The newest share of the training set, which is used to choose settings. Default 0.15.</summary>
     [Range(0.01, 0.5)]
     public double ValidationShare { get; init; } = 0.15;
 
-    /// <summary>Methods that would need more memory are left out. Default 512 MiB.</summary>
+    /// <summary>The memory limit per method in MiB. Methods that need more are skipped. Default 512.</summary>
     [Range(16, 1_000_000)]
     public int MostMegabytes { get; init; } = 512;
 }

@@ -6,11 +6,14 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Trainers of model "recommendation": split by time, full ranking, refit on everything.</summary>
+/// <summary>
+/// The base class of trainers for the model "recommendation". They split by time, rank all products and refit on all
+/// data.
+/// </summary>
 /// <remarks>
-/// The test part is the newest share of the interactions. Each customer with a history is offered all products but
-/// those that were bought; relevant is what was bought new in the test part, see <see cref="DataSplit"/>. The interval
-/// is a bootstrap over customers.
+/// The test set is the newest share of the interactions. For each customer with a history, all products except
+/// purchased ones are ranked, and new purchases in the test set are relevant (see <see cref="DataSplit"/>). The
+/// interval is a bootstrap over customers.
 /// </remarks>
 internal abstract class RecommenderTrainer : Trainer
 {
@@ -18,7 +21,7 @@ internal abstract class RecommenderTrainer : Trainer
     private const int Resamples = 1_000;
     private const double Level = 0.95;
 
-    // Lists, sorted copies, sets of pairs and matrices of both parts: an estimate, not measured.
+    // An unmeasured estimate that covers the lists, sorted copies, pair sets and matrices of both splits.
     private const long BytesOfEvent = 300;
 
     public override string Model => "recommendation";
@@ -29,22 +32,23 @@ internal abstract class RecommenderTrainer : Trainer
 
     public override IReadOnlyList<string> Baselines => [PopularityTrainer.TrainerName];
 
-    /// <summary>What will be fitted takes, predicted; this trainer's own model last.</summary>
-    /// <param name="shape">The training part.</param>
-    /// <param name="options">This trainer's options, with what was settled if that is known.</param>
+    /// <summary>Predicts the cost of each fit, with this trainer's own model last.</summary>
+    /// <param name="shape">The shape of the training set.</param>
+    /// <param name="options">This trainer's options, including the tuned settings if they are known.</param>
     protected abstract IReadOnlyList<Prediction> Predict(DataShape shape, RecommenderOptions options);
 
     /// <summary>Fits the model.</summary>
-    /// <param name="data">What it may know.</param>
+    /// <param name="data">The training data.</param>
     /// <param name="options">This trainer's options.</param>
     /// <param name="threads">Threads to use; they do not change the result.</param>
     /// <param name="cancellation">Stops the fit.</param>
     protected abstract IRecommender Fit(
         RecommenderData data, TrainerOptions options, int threads, CancellationToken cancellation);
 
-    /// <summary>Settles on the training part what the options leave open, so that a later fit does not choose again.
+    /// <summary>
+    /// Tunes the settings that the options leave open on the training set, so that later fits can reuse them.
     /// </summary>
-    /// <param name="data">The training part.</param>
+    /// <param name="data">The training set.</param>
     /// <param name="options">This trainer's options.</param>
     /// <param name="threads">Threads to use.</param>
     /// <param name="report">Called with each step.</param>
@@ -56,7 +60,7 @@ internal abstract class RecommenderTrainer : Trainer
         Action<string> report,
         CancellationToken cancellation) => options;
 
-    /// <summary>Cuts off the newest share of the training part to choose on.</summary>
+    /// <summary>Splits off the newest share of the training set for validation.</summary>
     protected static DataSplit ValidationOf(RecommenderData data, double share) =>
         DataSplit.At(data, data.Events[(int)(data.Events.Count * (1 - share))].At);
 
@@ -104,7 +108,7 @@ internal abstract class RecommenderTrainer : Trainer
         };
     }
 
-    // Everything is fitted one after the other, so the largest decides whether there is room.
+    // The models are fitted sequentially, so the largest determines whether the memory is sufficient.
     private void ReportCost(
         TrainingTask task,
         RecommenderOptions options,
@@ -139,7 +143,7 @@ internal abstract class RecommenderTrainer : Trainer
             IReadOnlyDictionary<string, double> (name) => name == Name
                 ? own.Metrics : MeasureRecipe(name, given: null, settled: null, test, cancellation).Metrics);
 
-    // Null if there is none, or if it would be fitted just as the run's own model was.
+    // Returns null if there is no champion, or if it would be fitted exactly like the run's own model.
     private Measured? MeasureChampion(
         TrainingTask task,
         RecommenderOptions options,
@@ -164,7 +168,7 @@ internal abstract class RecommenderTrainer : Trainer
         var options = (RecommenderOptions)other.ReadOptions(given) with { Settled = settled };
         return Measure(
             other,
-            // A version from before settled recipes were kept has none: search as it did.
+            // Older versions have no stored tuning result, so repeat their search.
             settled is null ? other.Settle(test.Split.Known, options, test.Threads, _ => { }, cancellation) : options,
             test,
             cancellation);
@@ -207,21 +211,21 @@ internal abstract class RecommenderTrainer : Trainer
         if (split.IsEmpty)
         {
             throw new TrainingException(
-                $"Nothing to measure on: since {cut:u} no customer with a history took up a new product. Import a "
+                $"Nothing to measure on: since {cut:u} no customer with a history chose a new product. Import a "
                 + "longer history, or set testShare so that the cut lies between events.");
         }
 
         return new HeldOut { Split = split, Cut = cut, Seed = options.Seed, Threads = threads };
     }
 
-    /// <summary>How good a candidate is, in all and for each customer; their order is always the same.</summary>
+    /// <summary>A candidate's quality, overall and per customer. The order of customers is always the same.</summary>
     private sealed record Measured(IReadOnlyDictionary<string, double> Metrics, double[] ByCustomer)
     {
         public ConfidenceInterval GainOver(Measured other, int seed) => Bootstrap.OfMean(
             [.. ByCustomer.Zip(other.ByCustomer, (own, theirs) => own - theirs)], Level, Resamples, seed);
     }
 
-    /// <summary>What every candidate of a run is measured on.</summary>
+    /// <summary>The test set that every candidate of a run is measured on.</summary>
     private sealed record HeldOut
     {
         public required DataSplit Split { get; init; }

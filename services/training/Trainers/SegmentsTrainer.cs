@@ -6,13 +6,13 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Trainer of model "segments": k-means over recency, frequency and money of customers.</summary>
+/// <summary>Trains the model "segments" with k-means over customers' recency, frequency and monetary value.</summary>
 /// <remarks>
-/// Segments have no right answer to be compared with. What is measured is whether customers who were held out lie
-/// clearly in the segment they are given: the mean silhouette on log z-scores, centres learnt from the others. The
-/// baselines cut the customers into as many equal parts by one value alone, which is what a shop does by hand, and
-/// leave them in one segment, whose silhouette is 0 by definition. New customers are recognised by their first order,
-/// which is right by definition too: while it is measured, they are in the segment that they look like.
+/// Segments have no ground truth. The metric is the mean silhouette of held-out customers on log z-scores, with centres
+/// learnt from the other customers. One baseline splits customers into the same number of equal groups by spend alone,
+/// as a shop would do manually. The other uses a single segment, whose silhouette is 0 by definition. New customers are
+/// identified by their first order, which is correct by definition, so during measurement they are assigned to the
+/// nearest segment instead.
 /// </remarks>
 internal sealed class SegmentsTrainer : Trainer
 {
@@ -115,7 +115,7 @@ internal sealed class SegmentsTrainer : Trainer
         return Result(labels, known, held, options);
     }
 
-    // The scale comes from the known customers, whatever model made the labels: one ruler for all.
+    // The scaling is always fitted on the training customers, so that all models are measured on the same scale.
     private static Dictionary<string, double> Result(
         int[] labels, RfmValues[] known, RfmValues[] held, SegmentsOptions options)
     {
@@ -134,15 +134,17 @@ internal sealed class SegmentsTrainer : Trainer
 
 internal sealed record SegmentsOptions : TrainerOptions, IValidatableObject
 {
-    /// <summary>Fewest segments to try. Default 3.</summary>
+    /// <summary>The minimum number of segments to try. Default 3.</summary>
     [Range(2, 10)]
     public int Fewest { get; init; } = 3;
 
-    /// <summary>Most segments to try. Default 8.</summary>
+    /// <summary>The maximum number of segments to try. Default 8.</summary>
     [Range(2, 10)]
     public int Most { get; init; } = 8;
 
-    /// <summary>Days from the first order on in which a customer is "New", whatever they did. Default 30.</summary>
+    /// <summary>
+    /// The number of days after the first order during which a customer is "New", regardless of behaviour. Default 30.
+    /// </summary>
     [Range(0, 365)]
     public int NewDays { get; init; } = 30;
 
@@ -150,15 +152,15 @@ internal sealed record SegmentsOptions : TrainerOptions, IValidatableObject
     [Range(1, 1_000)]
     public int Restarts { get; init; } = 20;
 
-    /// <summary>Customers among whom the silhouette is measured. Default 2,000.</summary>
+    /// <summary>The number of customers sampled to measure the silhouette. Default 2,000.</summary>
     [Range(10, 20_000)]
     public int SilhouetteSample { get; init; } = 2_000;
 
-    /// <summary>Share of the customers that is held out to measure on. Default 0.2.</summary>
+    /// <summary>The share of customers that is held out for testing. Default 0.2.</summary>
     [Range(0.01, 0.9)]
     public double TestShare { get; init; } = 0.2;
 
-    /// <summary>With fewer customers a run fails. Default 50.</summary>
+    /// <summary>The minimum number of customers. A run with fewer fails. Default 50.</summary>
     [Range(10, int.MaxValue)]
     public int MinimumCustomers { get; init; } = 50;
 
@@ -166,7 +168,7 @@ internal sealed record SegmentsOptions : TrainerOptions, IValidatableObject
     {
         if (Most < Fewest)
         {
-            yield return new ValidationResult($"Must be at least {Fewest}, the fewest.", [nameof(Most)]);
+            yield return new ValidationResult($"Must be at least fewest ({Fewest}).", [nameof(Most)]);
         }
     }
 }

@@ -5,34 +5,35 @@ using Ecom.Training.Runs;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>A way to make versions of a model: its options, data, metric to win by, and baselines to beat.</summary>
+/// <summary>A way to train versions of a model, with its options, data, primary metric and baselines.</summary>
 internal abstract class Trainer
 {
     /// <summary>Unique name, for example "als".</summary>
     public abstract string Name { get; }
 
-    /// <summary>The model that it makes versions of, for example "recommendation".</summary>
+    /// <summary>The model that it trains, for example "recommendation".</summary>
     public abstract string Model { get; }
 
-    /// <summary>Name of the metric that decides; more is better.</summary>
+    /// <summary>The name of the primary metric. Higher is better.</summary>
     public abstract string Metric { get; }
 
-    /// <summary>Where its data come from.</summary>
+    /// <summary>The source of its data.</summary>
     public abstract DataFeed Feed { get; }
 
-    /// <summary>What it must be no worse than, measured in the same run.</summary>
+    /// <summary>The baselines that it must at least match, measured in the same run.</summary>
     public abstract IReadOnlyList<string> Baselines { get; }
 
-    /// <summary>The options given, completed by defaults and checked.</summary>
+    /// <summary>Parses and validates options, filling in the defaults.</summary>
     /// <param name="given">A JSON object; null for the defaults.</param>
     /// <exception cref="TrainerOptionsException">An option is unknown or out of range.</exception>
     public abstract TrainerOptions ReadOptions(JsonElement? given);
 
     /// <summary>
-    /// Reads the data, fits on the training part, measures itself, its baselines and the champion's recipe on the test
-    /// part, then fits on everything and writes the artefact. Same data and options, same bytes.
+    /// Reads the data and fits on the training set. It measures the model, its baselines and the champion's
+    /// configuration on the test set, then refits on all data and writes the artefact. The same data and options
+    /// produce identical bytes.
     /// </summary>
-    /// <exception cref="TrainingException">The data do not allow it.</exception>
+    /// <exception cref="TrainingException">The data is insufficient or invalid.</exception>
     public abstract Task<TrainingResult> TrainAsync(
         TrainingTask task,
         DataSource source,
@@ -41,10 +42,10 @@ internal abstract class Trainer
         CancellationToken cancellation);
 }
 
-/// <summary>What the options of all trainers share. Each has a default, so that none need be given.</summary>
+/// <summary>The options that all trainers share. Each has a default, so all are optional.</summary>
 internal abstract record TrainerOptions
 {
-    /// <summary>Seed of everything random. Default 1.</summary>
+    /// <summary>The seed for all random choices. Default 1.</summary>
     [Range(0, int.MaxValue)]
     public int Seed { get; init; } = 1;
 
@@ -52,6 +53,6 @@ internal abstract record TrainerOptions
     [Range(1, 36_500)]
     public int? HistoryDays { get; init; }
 
-    /// <summary>As stored with a run: every option with its value.</summary>
+    /// <summary>Serialises every option with its value, as stored with a run.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, GetType(), JsonSerializerOptions.Web);
 }

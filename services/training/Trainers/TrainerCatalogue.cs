@@ -18,7 +18,7 @@ internal static class TrainerCatalogue
         new FraudLogisticTrainer(),
     ];
 
-    /// <summary>The names, for messages to people.</summary>
+    /// <summary>The comma-separated trainer names, for error messages.</summary>
     public static string Names => string.Join(", ", All.Select(trainer => trainer.Name));
 
     public static Trainer? Find(string name) => All.FirstOrDefault(trainer => trainer.Name == name);

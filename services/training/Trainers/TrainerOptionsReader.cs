@@ -4,11 +4,11 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Training.Trainers;
 
-/// <summary>Options that a trainer cannot take.</summary>
+/// <summary>Thrown when a trainer's options are invalid.</summary>
 internal sealed class TrainerOptionsException(IDictionary<string, string[]> errors)
     : Exception(string.Join(' ', errors.Select(error => $"{error.Key}: {string.Join(' ', error.Value)}")))
 {
-    /// <summary>What is wrong, by option.</summary>
+    /// <summary>The validation errors by option.</summary>
     public IDictionary<string, string[]> Errors { get; } = errors;
 }
 

@@ -19,7 +19,7 @@ internal sealed record VaeOptions : RecommenderOptions
     [Range(1, 4_096)]
     public int Latent { get; init; } = 400;
 
-    /// <summary>Share of a history that a step does not see. Default 0.7.</summary>
+    /// <summary>The share of a history that is dropped in each step. Default 0.7.</summary>
     [Range(0.0, 0.95)]
     public double Dropout { get; init; } = 0.7;
 
@@ -27,24 +27,26 @@ internal sealed record VaeOptions : RecommenderOptions
     [Range(0.0, 10.0)]
     public double Gamma { get; init; } = 0.005;
 
-    /// <summary>Step length. Default 0.001.</summary>
+    /// <summary>The learning rate. Default 0.001.</summary>
     [Range(0.000001, 1.0)]
     public double LearningRate { get; init; } = 0.001;
 
-    /// <summary>Histories a step. Default 250.</summary>
+    /// <summary>The number of histories per step. Default 250.</summary>
     [Range(1, 10_000)]
     public int BatchSize { get; init; } = 250;
 
-    /// <summary>Most epochs; training stops early. Default 100.</summary>
+    /// <summary>The maximum number of epochs. Training can stop earlier. Default 100.</summary>
     [Range(1, 10_000)]
     public int Epochs { get; init; } = 100;
 
-    /// <summary>Epochs without a better validation after which training stops. Default 10.</summary>
+    /// <summary>The number of epochs without validation improvement after which training stops. Default 10.</summary>
     [Range(1, 1_000)]
     public int Patience { get; init; } = 10;
 }
 
-/// <summary>A variational autoencoder: what a history leaves out of its own reconstruction.</summary>
+/// <summary>
+/// Trains a variational autoencoder, which recommends the products that its reconstruction adds to a history.
+/// </summary>
 internal sealed class VaeTrainer : DeepTrainer
 {
     public override string Name => "vae";

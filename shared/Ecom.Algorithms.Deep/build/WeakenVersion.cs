@@ -9,10 +9,10 @@ namespace Ecom.Build;
 
 /// <summary>Build task: lets a shared object load where the system's library lacks a symbol version.</summary>
 /// <remarks>
-/// libLibTorchSharp.so asks for GLIBCXX_3.4.32, which libstdc++ has since GCC 13.2. The one symbol of that version,
-/// std::ios_base_library_init, is never called: it exists so that old libraries are noticed. The loader reads the
-/// flag "weak" (0x2) of the entry in .gnu.version_r as "warn, do not refuse". Changes nothing where the system has the
-/// version, and nothing twice.
+/// libLibTorchSharp.so requires GLIBCXX_3.4.32, which libstdc++ has since GCC 13.2. That version's only symbol,
+/// std::ios_base_library_init, is never called and exists only to detect old libraries. With the weak flag (0x2) on the
+/// entry in .gnu.version_r, the loader warns instead of failing. The task is idempotent and does nothing if the system
+/// has the version.
 /// </remarks>
 public sealed class WeakenVersion : Microsoft.Build.Utilities.Task
 {
@@ -24,7 +24,7 @@ public sealed class WeakenVersion : Microsoft.Build.Utilities.Task
         "/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu", "/lib64", "/usr/lib64", "/usr/lib", "/lib",
     ];
 
-    /// <summary>The shared object (ELF, 64 bit, little-endian); rewritten in place when it must be.</summary>
+    /// <summary>The shared object (ELF, 64 bit, little-endian), which is rewritten if necessary.</summary>
     public string File { get; set; } = "";
 
     /// <summary>Name of the version, for example GLIBCXX_3.4.32.</summary>
@@ -44,7 +44,7 @@ public sealed class WeakenVersion : Microsoft.Build.Utilities.Task
         var bytes = System.IO.File.ReadAllBytes(File);
         if (Change(bytes, Version) > 0)
         {
-            // Another file, not other bytes in the same: it may be a hard link into the package folder.
+            // Replace the file instead of overwriting it, because it may be a hard link into the package folder.
             System.IO.File.WriteAllBytes(File + ".new", bytes);
             System.IO.File.Delete(File);
             System.IO.File.Move(File + ".new", File);
@@ -53,7 +53,7 @@ public sealed class WeakenVersion : Microsoft.Build.Utilities.Task
         return true;
     }
 
-    /// <summary>Whether the library in the first of the folders that has it names the version.</summary>
+    /// <summary>Returns whether the first copy of the library found in the folders contains the version.</summary>
     public static bool SystemHas(string[] folders, string library, string version)
     {
         var path = folders.Select(folder => Path.Combine(folder, library)).FirstOrDefault(System.IO.File.Exists);
@@ -61,9 +61,9 @@ public sealed class WeakenVersion : Microsoft.Build.Utilities.Task
             && Encoding.ASCII.GetString(System.IO.File.ReadAllBytes(path)).Contains(version + "\0");
     }
 
-    /// <summary>Sets the flag on every need of the version that has it not.</summary>
+    /// <summary>Sets the weak flag on every requirement for the version.</summary>
     /// <returns>How many entries were changed.</returns>
-    /// <exception cref="InvalidDataException">Not such an ELF file.</exception>
+    /// <exception cref="InvalidDataException">The file is not a 64-bit ELF file.</exception>
     public static int Change(byte[] elf, string version)
     {
         if (elf.Length < 64 || elf[0] != 0x7f || elf[1] != 'E' || elf[2] != 'L' || elf[3] != 'F' || elf[4] != 2)

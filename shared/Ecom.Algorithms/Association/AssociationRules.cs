@@ -9,7 +9,7 @@ public static class AssociationRules
 {
     private const int Unknown = -2;
 
-    /// <summary>Rules of at least a confidence: best first by confidence, then lift, then count, then items.</summary>
+    /// <summary>Returns the rules with a minimum confidence, ordered by confidence, lift, count and items.</summary>
     /// <param name="mined">Item sets with their counts.</param>
     /// <param name="minimumConfidence">In [0, 1].</param>
     public static IReadOnlyList<AssociationRule> Derive(FrequentItemSetResult mined, double minimumConfidence)
@@ -19,7 +19,7 @@ public static class AssociationRules
         return rules;
     }
 
-    /// <summary>Rules of at least a confidence as they are found, none of them kept.</summary>
+    /// <summary>Lazily enumerates the rules with a minimum confidence.</summary>
     /// <param name="mined">Item sets with their counts.</param>
     /// <param name="minimumConfidence">In [0, 1].</param>
     public static IEnumerable<AssociationRule> Enumerate(FrequentItemSetResult mined, double minimumConfidence)
@@ -30,7 +30,7 @@ public static class AssociationRules
         return Iterate(mined.Tree.Nodes, mined.BasketCount, minimumConfidence);
     }
 
-    /// <summary>How many rules there are whatever their confidence: as many were tried.</summary>
+    /// <summary>Returns the number of candidate rules, regardless of confidence.</summary>
     public static long CountTried(FrequentItemSetResult mined)
     {
         ArgumentNullException.ThrowIfNull(mined);
@@ -87,7 +87,7 @@ public static class AssociationRules
         }
     }
 
-    // In the order of the search.
+    // Returns the items in search order.
     private static int[] ItemsOf(ItemSetNode[] nodes, int at, int length)
     {
         var items = new int[length];
@@ -116,7 +116,9 @@ public static class AssociationRules
     }
 }
 
-/// <summary>A basket with all of the left side tends to have the right side as well.</summary>
+/// <summary>
+/// A rule stating that baskets with the antecedent (left side) tend to contain the consequent (right side).
+/// </summary>
 public sealed record AssociationRule
 {
     /// <summary>The left side: distinct items, ascending, at least one.</summary>
@@ -137,19 +139,21 @@ public sealed record AssociationRule
     /// <summary>Share of the baskets with the left side that hold the right side too, in (0, 1].</summary>
     public required double Confidence { get; init; }
 
-    /// <summary>Confidence over the share of all baskets that hold the right side: how many times chance.</summary>
+    /// <summary>
+    /// The confidence divided by the share of all baskets that contain the right side; 1 means independence.
+    /// </summary>
     public required double Lift { get; init; }
 
     /// <summary>
-    /// How many times more often the rule would be wrong if the sides had nothing to do with each other; 1 is chance,
-    /// infinite is never wrong.
+    /// How many times more often the rule would be wrong if its sides were independent; 1 means independence and
+    /// infinity means that it is never wrong.
     /// </summary>
     /// <remarks>Source: Brin et al., "Dynamic itemset counting", SIGMOD 1997.</remarks>
     public double Conviction =>
         Confidence < 1 ? (1 - (Confidence / Lift)) / (1 - Confidence) : double.PositiveInfinity;
 
-    /// <summary>Chance of so many common baskets if the sides had nothing to do with each other, in [0, 1].</summary>
-    /// <remarks>Fisher's exact test, one-sided. It is for one rule: correct for that if you look at many.</remarks>
+    /// <summary>Returns the probability of at least this many shared baskets if the sides were independent.</summary>
+    /// <remarks>One-sided Fisher's exact test. Apply a multiple-testing correction when testing many rules.</remarks>
     public double PValue()
     {
         var baskets = (int)Math.Round(Count / Support);

@@ -2,26 +2,30 @@ using System.Runtime.InteropServices;
 
 namespace Ecom.Algorithms.Association;
 
-/// <summary>A proposal for a basket.</summary>
+/// <summary>A suggested addition to a basket.</summary>
 /// <param name="Item">The item to add.</param>
-/// <param name="Rule">The strongest rule that proposes it: the reason.</param>
+/// <param name="Rule">The strongest rule that suggests the item.</param>
 public sealed record Completion(int Item, AssociationRule Rule);
 
-/// <summary>Answers which items complete a basket, from an inverted index of rules.</summary>
+/// <summary>Suggests items that complete a basket, using an inverted index of rules.</summary>
 /// <remarks>
-/// <para>An item's score is the sum over the rules that the basket fulfils of strength⁶: nearly the strongest rule, and
-/// a little more for each that agrees. Strength is the confidence as if five more baskets had held the left side alone,
-/// which keeps rare coincidences down, over the tenth root of how often the item sells. Exponents and the five were
-/// chosen on held-out baskets of a shop. Confidence alone finds less, lift alone half as much.</para>
-/// <para>Each rule is filed under the item of its left side with the fewest rules, so a basket looks only at rules that
-/// could apply. Immutable, safe for concurrent use, deterministic.</para>
+/// <para>
+/// An item's score is the sum of strength⁶ over the matching rules, so the strongest rule dominates. Strength is the
+/// confidence, smoothed with five extra baskets to suppress rare coincidences, divided by the tenth root of the item's
+/// frequency. The constants were tuned on a shop's held-out baskets, where confidence alone found fewer items and lift
+/// alone half as many.
+/// </para>
+/// <para>
+/// Each rule is indexed by the antecedent item with the fewest rules, so only rules that could apply are checked.
+/// Immutable, thread-safe and deterministic.
+/// </para>
 /// </remarks>
 public sealed class BasketCompletion
 {
     private readonly Dictionary<int, Filed[]> _byItem;
 
     /// <summary>Builds the index. O(rules · length).</summary>
-    /// <param name="rules">In any order; a rule that comes twice counts twice.</param>
+    /// <param name="rules">The rules, in any order. Duplicates count twice.</param>
     public BasketCompletion(IReadOnlyList<AssociationRule> rules)
     {
         ArgumentNullException.ThrowIfNull(rules);
@@ -36,15 +40,15 @@ public sealed class BasketCompletion
     /// <summary>Rules in the index.</summary>
     public int RuleCount { get; }
 
-    /// <summary>How much a rule says for its right side; comparable among rules from the same baskets.</summary>
+    /// <summary>Returns a rule's strength, which is comparable among rules mined from the same baskets.</summary>
     public static double StrengthOf(AssociationRule rule)
     {
         ArgumentNullException.ThrowIfNull(rule);
         return rule.Count / (rule.AntecedentCount + 5.0) / Math.Pow(rule.Confidence / rule.Lift, 0.1);
     }
 
-    /// <summary>The best proposals for a basket, best first, each item once and never one that is in it.</summary>
-    /// <param name="basket">Items; unknown ones are harmless. Empty gives nothing.</param>
+    /// <summary>Returns the best distinct items that are not yet in the basket, best first.</summary>
+    /// <param name="basket">The items. Unknown ones are ignored, and an empty basket gives no results.</param>
     /// <param name="count">Maximum number, at least 0.</param>
     public IReadOnlyList<Completion> Complete(IReadOnlyCollection<int> basket, int count)
     {
@@ -53,7 +57,7 @@ public sealed class BasketCompletion
         HashSet<int> items = [.. basket];
         var best = new Dictionary<int, (double Score, Filed Reason)>();
 
-        // Ascending, so that the order of a basket never decides.
+        // Sort, so that the result does not depend on the order of the basket.
         foreach (var item in items.Order())
         {
             foreach (ref readonly var rule in _byItem.GetValueOrDefault(item, []).AsSpan())

@@ -3,29 +3,30 @@ namespace Ecom.Algorithms.Association;
 /// <summary>Settings of <see cref="BasketRules.Learn"/>.</summary>
 public sealed record BasketRuleOptions
 {
-    /// <summary>Baskets that a set must be in, at least 1; raised until there are not too many sets. Default
-    /// 5.</summary>
+    /// <summary>
+    /// The minimum number of baskets per item set, at least 1. It is raised until the limits are met. Default 5.
+    /// </summary>
     public int MinimumCount { get; init; } = 5;
 
     /// <summary>Confidence that an exact rule must have. Default 0.2.</summary>
     public double MinimumConfidence { get; init; } = 0.2;
 
-    /// <summary>Items of both sides together. Default any number.</summary>
+    /// <summary>The maximum number of items on both sides together. Default unlimited.</summary>
     public int MaximumLength { get; init; } = int.MaxValue;
 
-    /// <summary>Most item sets. Default 200,000.</summary>
+    /// <summary>The maximum number of item sets. Default 200,000.</summary>
     public int MaximumItemSets { get; init; } = 200_000;
 
-    /// <summary>Most exact rules: nobody reads more, and each costs time when a basket is completed. Default
-    /// 50,000.</summary>
+    /// <summary>The maximum number of exact rules, each of which slows basket completion. Default 50,000.</summary>
     public int MaximumRules { get; init; } = 50_000;
 
-    /// <summary>Most pairs in addition to the exact rules, shared evenly by the items; for 0 none are looked for.
-    /// Default 100,000.</summary>
+    /// <summary>
+    /// The maximum number of additional pair rules, divided evenly among the items; 0 disables them. Default 100,000.
+    /// </summary>
     public int MaximumPairs { get; init; } = 100_000;
 }
 
-/// <summary>What a shop's baskets teach.</summary>
+/// <summary>The association rules mined from a shop's baskets.</summary>
 public sealed record BasketRules
 {
     private const int MostPerItem = 20;
@@ -33,16 +34,16 @@ public sealed record BasketRules
     /// <summary>Rules of frequent sets, best first.</summary>
     public required IReadOnlyList<AssociationRule> Exact { get; init; }
 
-    /// <summary>Pairs that are too rare or too loose for an exact rule; they speak for products that few buy.</summary>
+    /// <summary>The pairs that are too rare or too weak for an exact rule. They cover rarely bought products.</summary>
     public required IReadOnlyList<AssociationRule> Pairs { get; init; }
 
-    /// <summary>Exact rules that were looked at: a p value times this number holds for all of them at once.</summary>
+    /// <summary>The number of exact rules tested, which is the Bonferroni factor for their p-values.</summary>
     public required long Tried { get; init; }
 
-    /// <summary>The same for <see cref="Pairs"/>.</summary>
+    /// <summary>The Bonferroni factor for <see cref="Pairs"/>.</summary>
     public required long PairsTried { get; init; }
 
-    /// <summary>Baskets that a set had to be in.</summary>
+    /// <summary>The minimum basket count that was used.</summary>
     public required int MinimumCount { get; init; }
 
     /// <summary>Learns rules with thresholds that fit the shop.</summary>
@@ -63,7 +64,7 @@ public sealed record BasketRules
         var mined = FrequentItemSets.Mine(baskets, settings, cancellation);
         while (settings.MinimumCount < baskets.Count && IsTooMuch(mined, options))
         {
-            // By leaps while it is less than a thousandth of the baskets: a large shop must not wait for many passes.
+            // Double the count while it is below a thousandth of the baskets, so that large shops need few passes.
             var (least, leap) = (settings.MinimumCount, settings.MinimumCount < baskets.Count / 1_000);
             settings = settings with { MinimumCount = leap ? 2 * least : least + ((least + 3) / 4) };
             mined = FrequentItemSets.Mine(baskets, settings, cancellation);

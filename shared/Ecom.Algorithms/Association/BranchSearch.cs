@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 
 namespace Ecom.Algorithms.Association;
 
-/// <summary>Finds the item sets of one rarest item after the other, in memory that is used again.</summary>
-/// <remarks>A search takes less time than the run time needs to see which methods deserve to be optimised.</remarks>
+/// <summary>Mines item sets branch by branch, one per rarest item, reusing its buffers.</summary>
+/// <remarks>The methods are optimised up front, because a search ends before tiered compilation takes effect.</remarks>
 internal sealed class BranchSearch(RankedBaskets ranked, ItemSetOptions options, CancellationToken cancellation)
 {
     private readonly int[] _counts = new int[ranked.Items.Length];
@@ -20,8 +20,8 @@ internal sealed class BranchSearch(RankedBaskets ranked, ItemSetOptions options,
     private int _words;
 
     /// <summary>
-    /// The sets of two and more items whose rarest is <paramref name="first"/>; parent -1 is that item. Ends once there
-    /// are more than the limit allows.
+    /// Returns the sets of two or more items whose rarest item is <paramref name="first"/>, which parent -1 denotes.
+    /// Stops when the limit is exceeded.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public ItemSetNode[] ExpandFrom(int first)
@@ -78,7 +78,7 @@ internal sealed class BranchSearch(RankedBaskets ranked, ItemSetOptions options,
         }
     }
 
-    // All sets of one more item are found before any is expanded: the limit holds for what is open, too.
+    // All extensions by one item are found before any is expanded, so the limit also covers open ones.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Expand(int length, int from, int to)
     {
@@ -104,7 +104,7 @@ internal sealed class BranchSearch(RankedBaskets ranked, ItemSetOptions options,
         }
     }
 
-    // Into the place of the next extension.
+    // Writes the intersection into the slot of the next extension.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private int Intersect(int one, int other)
     {

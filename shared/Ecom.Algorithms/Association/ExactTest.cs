@@ -1,10 +1,10 @@
 namespace Ecom.Algorithms.Association;
 
-/// <summary>Fisher's exact test of two things that happen together.</summary>
+/// <summary>Fisher's exact test for the co-occurrence of two events.</summary>
 /// <remarks>Fisher, "The design of experiments", 1935. O(smaller count) at worst, a few steps as a rule.</remarks>
 internal static class ExactTest
 {
-    /// <summary>Chance that at least so many cases have both, if neither depends on the other.</summary>
+    /// <summary>Returns the probability of at least this many co-occurrences if the events are independent.</summary>
     /// <param name="both">Cases with both.</param>
     /// <param name="one">Cases with the first.</param>
     /// <param name="other">Cases with the second.</param>

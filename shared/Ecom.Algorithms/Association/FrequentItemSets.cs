@@ -37,8 +37,8 @@ public static class FrequentItemSets
         };
     }
 
-    // Branches are begun in order and none is given up before it alone exceeds the limit. So what lies before the limit
-    // is complete, whichever thread was faster.
+    // Branches start in order, and a branch is abandoned only if it alone exceeds the limit. The results up to the
+    // limit are therefore complete, regardless of thread timing.
     private static Branch[] Search(RankedBaskets ranked, ItemSetOptions options, CancellationToken cancellation)
     {
         var branches = new Branch[ranked.Items.Length];
@@ -82,6 +82,6 @@ public static class FrequentItemSets
         return new ItemSetTree(nodes);
     }
 
-    // The sets of two and more items whose rarest is one item; parent -1 is that item.
+    // The sets of two or more items with the same rarest item, which parent -1 denotes.
     private readonly record struct Branch(ItemSetNode[] Nodes);
 }

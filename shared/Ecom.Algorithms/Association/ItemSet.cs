@@ -7,13 +7,13 @@ namespace Ecom.Algorithms.Association;
 /// <param name="Count">Baskets that hold all of them.</param>
 public sealed record ItemSet(int[] Items, int Count);
 
-/// <summary>A set as its parent and one more item; a million of them take 12 megabytes.</summary>
+/// <summary>An item set stored as its parent set plus one item, in 12 bytes.</summary>
 /// <param name="Parent">Position of the set without the item; -1 if there is no other item.</param>
 /// <param name="Item">The item.</param>
 /// <param name="Count">Baskets that hold the whole set.</param>
 internal readonly record struct ItemSetNode(int Parent, int Item, int Count);
 
-/// <summary>Item sets that are put together when they are looked at. A parent precedes its children.</summary>
+/// <summary>A tree of item sets that are materialised on access. A parent precedes its children.</summary>
 internal sealed class ItemSetTree(ItemSetNode[] nodes) : IReadOnlyList<ItemSet>
 {
     public ItemSetNode[] Nodes { get; } = nodes;
@@ -40,7 +40,7 @@ internal sealed class ItemSetTree(ItemSetNode[] nodes) : IReadOnlyList<ItemSet>
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 }
 
-/// <summary>What <see cref="FrequentItemSets.Mine"/> found.</summary>
+/// <summary>The result of <see cref="FrequentItemSets.Mine"/>.</summary>
 public sealed record FrequentItemSetResult
 {
     internal FrequentItemSetResult(ItemSetTree tree) => Tree = tree;
@@ -71,7 +71,7 @@ public sealed record ItemSetOptions
     /// 1,000,000.</summary>
     public int MaximumItemSets { get; init; } = 1_000_000;
 
-    /// <summary>Threads, at least 1; they never change the result. Default all cores.</summary>
+    /// <summary>The number of threads, at least 1. It does not affect the result. Default: all cores.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 
     /// <summary>The smallest count that is at least <paramref name="share"/> of the baskets; never less than

@@ -1,14 +1,18 @@
 namespace Ecom.Algorithms.Association;
 
-/// <summary>One case of things that may go together: a basket twice, or a basket and what came after it.</summary>
-/// <param name="Left">Items that are the reason, numbered from 0; a repetition counts once.</param>
+/// <summary>
+/// One observation for pair mining: the same basket on both sides, or a basket and the purchases that followed.
+/// </summary>
+/// <param name="Left">The antecedent items, numbered from 0. Duplicates count once.</param>
 /// <param name="Right">Items that may follow.</param>
 public readonly record struct PairCase(int[] Left, int[] Right);
 
 /// <summary>Settings of <see cref="PairRules.Find"/>.</summary>
 public sealed record PairRuleOptions
 {
-    /// <summary>Cases that a pair must be in, at least 1. Default 2: once may be chance.</summary>
+    /// <summary>
+    /// The minimum number of cases per pair, at least 1. Default 2, because one may be a coincidence.
+    /// </summary>
     public int MinimumCount { get; init; } = 2;
 
     /// <summary>Rules kept for each item on the left, at least 1. Default 20.</summary>
@@ -18,23 +22,22 @@ public sealed record PairRuleOptions
     public bool WithItself { get; init; }
 }
 
-/// <summary>What <see cref="PairRules.Find"/> found.</summary>
+/// <summary>The result of <see cref="PairRules.Find"/>.</summary>
 /// <param name="Rules">By ascending left item, each item's strongest first.</param>
-/// <param name="Tried">Pairs that were met: a p value times this number holds for all of them at once.</param>
+/// <param name="Tried">The number of pairs tested, which is the Bonferroni factor for their p-values.</param>
 public sealed record PairRuleResult(IReadOnlyList<AssociationRule> Rules, long Tried);
 
-/// <summary>The best rules of one item on either side for every item, however rarely it is bought.</summary>
+/// <summary>Finds the best single-item rules for every item, including rarely bought ones.</summary>
 /// <remarks>
-/// <see cref="FrequentItemSets"/> says nothing of most products of a shop, which few buy. Cost: Σ left · right of the
-/// cases. A case of more than 1,000 items on a side is a stock list rather than a choice, and counts for nothing.
-/// Deterministic.
+/// This complements <see cref="FrequentItemSets"/>, which misses the long tail of products. Cost: Σ left · right over
+/// the cases. Cases with more than 1,000 items on a side are ignored as bulk lists. Deterministic.
 /// </remarks>
 public static class PairRules
 {
     private const int LongestCase = 1_000;
 
     /// <summary>Counts pairs and keeps the strongest.</summary>
-    /// <param name="cases">What is counted.</param>
+    /// <param name="cases">The cases to count.</param>
     /// <param name="options">Thresholds.</param>
     /// <param name="cancellation">Stops the search.</param>
     public static PairRuleResult Find(

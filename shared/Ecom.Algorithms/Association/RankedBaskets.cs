@@ -63,11 +63,11 @@ internal sealed class RankedBaskets
         return basket[(basket.BinarySearch(rank) + 1)..];
     }
 
-    // The frequent items from rarest to most frequent, and how many they are.
+    // Returns the frequent items from rarest to most frequent, and their number.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static (long[] Order, int Count) Frequent(Dictionary<int, int> slotOf, int[] counts, int minimumCount)
     {
-        // Count and item in one number: to sort numbers nothing has to be compiled first.
+        // Count and item are packed into one number, because sorting primitives needs no JIT compilation.
         var (order, frequent) = (new long[slotOf.Count], 0);
         foreach (var (item, slot) in slotOf)
         {
@@ -81,8 +81,7 @@ internal sealed class RankedBaskets
         return (order, frequent);
     }
 
-    // The items of each basket as slots, an item once a basket, and where each basket ends; the slot of each item, and
-    // in how many baskets it is.
+    // Returns each basket's distinct items as slots, the basket end offsets, and each item's slot and basket count.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static (int[] Slots, int[] Ends, Dictionary<int, int> SlotOf, int[] Counts) Distinct(
         IReadOnlyList<int[]> baskets)
@@ -111,7 +110,7 @@ internal sealed class RankedBaskets
                     }
                 }
 
-                // Rows from 1, since 0 is no row yet.
+                // Rows are numbered from 1, because 0 means not seen yet.
                 if (lastRow[slot] != row + 1)
                 {
                     lastRow[slot] = row + 1;

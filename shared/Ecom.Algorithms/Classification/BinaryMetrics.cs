@@ -1,12 +1,12 @@
 namespace Ecom.Algorithms.Classification;
 
-/// <summary>How well scores tell two classes apart, and how true probabilities are.</summary>
+/// <summary>Discrimination and calibration metrics for binary classifiers.</summary>
 /// <remarks>Cost n log n for the ranks. Deterministic; scores that are equal count as one threshold.</remarks>
 public static class BinaryMetrics
 {
     /// <summary>Area under the ROC curve; equal scores count half. NaN if a class is missing.</summary>
     /// <param name="scores">Any finite scores, higher is more positive.</param>
-    /// <param name="labels">Whether each is positive; as many.</param>
+    /// <param name="labels">Whether each row is positive, one per score.</param>
     public static double Auc(ReadOnlySpan<double> scores, ReadOnlySpan<bool> labels)
     {
         var order = ScoreOrder.Descending(scores, labels);
@@ -28,7 +28,7 @@ public static class BinaryMetrics
 
     /// <summary>Average precision: precision at each threshold, weighted by the recall it adds.</summary>
     /// <param name="scores">Any finite scores, higher is more positive.</param>
-    /// <param name="labels">Whether each is positive; as many.</param>
+    /// <param name="labels">Whether each row is positive, one per score.</param>
     /// <returns>NaN if nothing is positive.</returns>
     public static double AveragePrecision(ReadOnlySpan<double> scores, ReadOnlySpan<bool> labels)
     {
@@ -76,10 +76,12 @@ public static class BinaryMetrics
     }
 
     /// <summary>Mean |predicted − observed| over bins of equal mass of the highest scores.</summary>
-    /// <param name="scores">What decides which are the highest; equal scores stay in the order given.</param>
-    /// <param name="probabilities">What is judged.</param>
-    /// <param name="labels">What happened.</param>
-    /// <param name="share">Share of the rows that is judged, above 0 to 1; 1 is the expected calibration error.</param>
+    /// <param name="scores">The scores that rank the rows. Ties keep their order.</param>
+    /// <param name="probabilities">The predicted probabilities.</param>
+    /// <param name="labels">The observed labels.</param>
+    /// <param name="share">
+    /// The fraction of top rows to evaluate, in (0, 1]; 1 gives the expected calibration error.
+    /// </param>
     /// <param name="bins">Number of bins, at least 1.</param>
     public static double CalibrationError(
         ReadOnlySpan<double> scores,

@@ -5,7 +5,7 @@ internal static class LogisticLoss
 {
     private const int MostSteps = 100;
 
-    // Newton: the Hessian of a convex function; a step that does not lessen it is halved.
+    // Newton's method on a convex loss. A step that does not reduce the loss is halved.
     public static double[] Minimise(double[] rows, int features, ReadOnlySpan<double> targets, double penalty)
     {
         var solution = new double[features + 1];
@@ -88,7 +88,7 @@ internal static class LogisticLoss
 
     private static double Norm(double[] gradient) => gradient.Max(Math.Abs);
 
-    // Cholesky, of the lower triangle: a direction without curvature gets no step.
+    // Cholesky decomposition of the lower triangle. A direction without curvature gets no step.
     private static double[] Solve(double[] hessian, double[] gradient)
     {
         var n = gradient.Length;

@@ -1,11 +1,10 @@
 namespace Ecom.Algorithms.Classification;
 
-/// <summary>Logistic regression with a squared penalty, on standardised features.</summary>
+/// <summary>L2-regularised logistic regression on standardised features.</summary>
 /// <remarks>
-/// The minimum of Σ log-loss + ½ λ |w|² over weights w of features with mean 0 and deviation 1 (a constant feature
-/// stays 0; the intercept is free of the penalty), found by Newton's method with halved steps: exact to 1e-10 of the
-/// gradient, whatever the start. λ = 1 is scikit-learn's default (C = 1). Cost n·d² for each of about ten steps.
-/// Deterministic.
+/// Minimises Σ log-loss + ½ λ |w|² by Newton's method with step halving, to a gradient tolerance of 1e-10. Features are
+/// scaled to mean 0 and standard deviation 1, constant features stay 0, and the intercept is not penalised. λ = 1 is
+/// scikit-learn's default (C = 1). Cost: n·d² for each of about ten steps. Deterministic.
 /// </remarks>
 public sealed class LogisticRegression
 {
@@ -14,11 +13,11 @@ public sealed class LogisticRegression
 
     private LogisticRegression(double[] weights, double intercept) => (_weights, _intercept) = (weights, intercept);
 
-    /// <summary>Weights of the features as they come (not standardised).</summary>
+    /// <summary>The weights on the original feature scale.</summary>
     public IReadOnlyList<double> Weights => _weights;
 
-    /// <summary>Fits.</summary>
-    /// <param name="rows">Row by row, as many columns as features; finite.</param>
+    /// <summary>Fits the model to binary labels.</summary>
+    /// <param name="rows">The finite features in row-major order.</param>
     /// <param name="features">Columns of a row, at least 1.</param>
     /// <param name="labels">Whether each row is positive; both classes must occur.</param>
     /// <param name="penalty">λ, not negative. Default 1.</param>
@@ -40,8 +39,8 @@ public sealed class LogisticRegression
         return Fit(rows, features, targets, penalty);
     }
 
-    /// <summary>Fits probabilities instead of classes.</summary>
-    /// <param name="rows">Row by row, as many columns as features; finite.</param>
+    /// <summary>Fits the model to target probabilities.</summary>
+    /// <param name="rows">The finite features in row-major order.</param>
     /// <param name="features">Columns of a row, at least 1.</param>
     /// <param name="targets">The probability that each row is positive, 0 to 1; not all 0, nor all 1.</param>
     /// <param name="penalty">λ, not negative.</param>

@@ -2,31 +2,32 @@ using System.Runtime.InteropServices;
 
 namespace Ecom.Algorithms.Classification;
 
-/// <summary>A logistic regression as it is served: a term for each feature, against the mean of what was learnt from.
+/// <summary>
+/// A logistic regression in its serving form, with one term per feature relative to the training mean.
 /// </summary>
 /// <remarks>
-/// A value becomes its deviation from the mean in standard deviations, at most <see cref="Reach"/> of them, so that
-/// one odd value does not decide alone. A missing value counts as the mean; that it is missing has a weight of its own
-/// where it happened in training. Fitted by <see cref="LogisticRegression"/>. Cost: features. Deterministic.
+/// Each value is standardised and clipped to <see cref="Reach"/> standard deviations, so that one outlier cannot
+/// dominate. A missing value is imputed with the mean, and has its own weight if the feature had missing values in
+/// training. Fitted by <see cref="LogisticRegression"/>. Cost: O(features). Deterministic.
 /// </remarks>
 public sealed class LogisticTerms : IMarginModel
 {
-    /// <summary>Most deviations from the mean that a value counts.</summary>
+    /// <summary>The number of standard deviations at which values are clipped.</summary>
     public const float Reach = 5;
 
     private readonly LogisticTerm[] _terms;
 
-    /// <summary>Takes terms.</summary>
+    /// <summary>Creates the model from its terms.</summary>
     /// <param name="intercept">Log-odds of the mean row.</param>
     /// <param name="terms">One for each feature; all numbers finite, scales not negative.</param>
-    /// <exception cref="ArgumentException">A number is not sound.</exception>
+    /// <exception cref="ArgumentException">A number is not finite, or a scale is negative.</exception>
     public LogisticTerms(double intercept, IReadOnlyList<LogisticTerm> terms)
     {
         ArgumentNullException.ThrowIfNull(terms);
         ArgumentOutOfRangeException.ThrowIfZero(terms.Count, nameof(terms));
         if (!double.IsFinite(intercept) || !terms.All(term => term.IsSound))
         {
-            throw new ArgumentException("The terms are not sound.", nameof(terms));
+            throw new ArgumentException("The terms are invalid.", nameof(terms));
         }
 
         (Intercept, _terms) = (intercept, [.. terms]);
@@ -41,11 +42,11 @@ public sealed class LogisticTerms : IMarginModel
     /// <summary>The terms, one for each feature.</summary>
     public IReadOnlyList<LogisticTerm> Terms => _terms;
 
-    /// <summary>Fits.</summary>
-    /// <param name="rows">Row by row, as many values as features; NaN is missing.</param>
-    /// <param name="features">Values of a row, at least 1.</param>
+    /// <summary>Fits the model.</summary>
+    /// <param name="rows">The features in row-major order; NaN means missing.</param>
+    /// <param name="features">The number of features, at least 1.</param>
     /// <param name="labels">Whether each row is positive; both classes must occur.</param>
-    /// <param name="penalty">Of squared weights, not negative. Default 1.</param>
+    /// <param name="penalty">The L2 penalty, not negative. Default 1.</param>
     /// <exception cref="ArgumentException">Sizes differ, or a class is missing.</exception>
     public static LogisticTerms Fit(
         ReadOnlySpan<float> rows, int features, bool[] labels, double penalty = 1)
@@ -127,14 +128,14 @@ public sealed class LogisticTerms : IMarginModel
     }
 
     /// <summary>Restores what <see cref="Write"/> wrote.</summary>
-    /// <exception cref="InvalidDataException">It is something else.</exception>
+    /// <exception cref="InvalidDataException">The data has a different format.</exception>
     public static LogisticTerms Read(BinaryReader reader)
     {
         ArgumentNullException.ThrowIfNull(reader);
         var count = reader.ReadInt32();
         if (count is < 1 or > 100_000)
         {
-            throw new InvalidDataException("These are not terms.");
+            throw new InvalidDataException("The number of terms is invalid.");
         }
 
         var intercept = reader.ReadDouble();
@@ -163,7 +164,7 @@ public sealed class LogisticTerms : IMarginModel
     private static double Deviation(float value, double mean, double scale) =>
         float.IsNaN(value) || scale <= 0 ? 0 : Math.Clamp((value - mean) / scale, -Reach, Reach);
 
-    // What the regression is fitted on: the deviation of each value, then whether each feature with gaps is missing.
+    // The standardised values, followed by a missing-value indicator for each feature that has gaps.
     private static float[] TableOf(
         ReadOnlySpan<float> rows, int count, (double Mean, double Scale, double Missing)[] scales, int[] gaps)
     {
@@ -206,12 +207,12 @@ public sealed class LogisticTerms : IMarginModel
     }
 }
 
-/// <summary>The term of a feature.</summary>
-/// <param name="Mean">Mean of the values learnt from.</param>
-/// <param name="Scale">Their standard deviation; 0 for a feature that never changed, which says nothing.</param>
-/// <param name="Weight">What each deviation above the mean adds to the log-odds.</param>
-/// <param name="Known">What is added because the value is there.</param>
-/// <param name="Missing">What is added when it is missing.</param>
+/// <summary>One feature's term in a logistic regression.</summary>
+/// <param name="Mean">The mean of the training values.</param>
+/// <param name="Scale">Their standard deviation; 0 for a constant feature, which has no effect.</param>
+/// <param name="Weight">The change in log-odds per standard deviation above the mean.</param>
+/// <param name="Known">The log-odds offset when the value is present.</param>
+/// <param name="Missing">The log-odds offset when the value is missing.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct LogisticTerm(double Mean, double Scale, double Weight, double Known, double Missing)
 {

@@ -1,22 +1,22 @@
 namespace Ecom.Algorithms.Classification;
 
-/// <summary>Turns margins into probabilities by a logistic curve fitted on what became known.</summary>
+/// <summary>Converts margins into probabilities with a logistic curve fitted to observed labels.</summary>
 /// <remarks>
 /// J. Platt, "Probabilistic outputs for support vector machines", 1999: p = 1 / (1 + exp(−(a m + b))), by logistic
-/// regression on one feature. The targets are Platt's, (N₊ + 1) / (N₊ + 2) and 1 / (N₋ + 2): where the margins part the
-/// classes, 1 and 0 would make certainty of a few rows. The order of the scores stays.
+/// regression on one feature. It uses Platt's targets (N₊ + 1) / (N₊ + 2) and 1 / (N₋ + 2), because 1 and 0 would give
+/// overconfident results when the margins separate the classes. The ranking is preserved.
 /// </remarks>
-/// <param name="Slope">a; positive, or the order would turn.</param>
-/// <param name="Intercept">b.</param>
+/// <param name="Slope">The slope a, which is positive to preserve the ranking.</param>
+/// <param name="Intercept">The intercept b.</param>
 public readonly record struct PlattCalibration(double Slope, double Intercept)
 {
-    /// <summary>The logistic curve itself.</summary>
+    /// <summary>The standard logistic function, without calibration.</summary>
     public static PlattCalibration None => new(1, 0);
 
     /// <summary>Fits on rows that the model has not seen.</summary>
     /// <param name="margins">Their margins.</param>
     /// <param name="labels">Whether each was positive; both classes must occur.</param>
-    /// <returns>The curve; <see cref="None"/> if it would turn the order.</returns>
+    /// <returns>The calibration; <see cref="None"/> if it would reverse the ranking.</returns>
     public static PlattCalibration Fit(ReadOnlySpan<double> margins, ReadOnlySpan<bool> labels)
     {
         var positives = labels.Count(true);

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Classification;
 
-/// <summary>Rows in the order of their scores, and stretches of that order.</summary>
+/// <summary>Sorts rows by score and evaluates ranges of that order.</summary>
 internal static class ScoreOrder
 {
     /// <summary>Positions of the rows, the highest score first; equal scores stay in the order given.</summary>
@@ -17,7 +17,7 @@ internal static class ScoreOrder
         return Array.ConvertAll(keys, key => key.At);
     }
 
-    /// <summary>Where the scores end that equal the one at a place of the order.</summary>
+    /// <summary>Returns the exclusive end of the run of equal scores that starts at a position.</summary>
     public static int EndOfEqual(ReadOnlySpan<double> scores, int[] order, int begin)
     {
         var end = begin + 1;
@@ -29,7 +29,7 @@ internal static class ScoreOrder
         return end;
     }
 
-    /// <summary>How many rows of a stretch of the order are positive.</summary>
+    /// <summary>Counts the positive rows in a range of the order.</summary>
     public static int Positives(ReadOnlySpan<bool> labels, int[] order, int begin, int end)
     {
         var count = 0;

@@ -2,11 +2,13 @@ using System.Runtime.InteropServices;
 
 namespace Ecom.Algorithms.Classification;
 
-/// <summary>Boosted trees in one flat array: score and reasons in the same walk, without any library.</summary>
+/// <summary>
+/// Boosted trees in one flat array, which are scored and explained in a single traversal without a library.
+/// </summary>
 /// <remarks>
-/// The contribution of a feature is what the expected margin changes by at each split on it, along the path of the
-/// row: A. Saabas, "Interpreting random forests", 2014. Base value and contributions sum up to the margin, but for
-/// rounding. Cost: depth × trees. Immutable and thread-safe.
+/// A feature's contribution is the change in expected margin at each of its splits along the row's path: A. Saabas,
+/// "Interpreting random forests", 2014. The base value and the contributions sum to the margin, up to rounding. Cost:
+/// depth × trees. Immutable and thread-safe.
 /// </remarks>
 public sealed class TreeEnsemble : IMarginModel
 {
@@ -14,12 +16,11 @@ public sealed class TreeEnsemble : IMarginModel
     private readonly int[] _roots;
     private readonly double _start;
 
-    /// <summary>Takes trees.</summary>
-    /// <param name="features">How many values a row has.</param>
+    /// <summary>Creates an ensemble from its trees.</summary>
+    /// <param name="features">The number of features.</param>
     /// <param name="start">Margin before any tree.</param>
     /// <param name="trees">The nodes of each tree, its root first; children are numbered within the tree.</param>
-    /// <exception cref="ArgumentException">A node leads nowhere or backwards, or asks for a feature that is not
-    /// there.</exception>
+    /// <exception cref="ArgumentException">A node has an invalid child index, feature index or value.</exception>
     public TreeEnsemble(int features, double start, IReadOnlyList<IReadOnlyList<TreeNode>> trees)
     {
         ArgumentNullException.ThrowIfNull(trees);
@@ -37,7 +38,7 @@ public sealed class TreeEnsemble : IMarginModel
                 if (!double.IsFinite(node.Value) || (!node.IsLeaf
                     && (node.Feature >= features || node.Left <= at || node.Left + 1 >= of.Count)))
                 {
-                    throw new ArgumentException($"Node {at} of tree {tree} is not sound.", nameof(trees));
+                    throw new ArgumentException($"Node {at} of tree {tree} is invalid.", nameof(trees));
                 }
 
                 nodes.Add(node with { Left = node.IsLeaf ? 0 : node.Left + _roots[tree] });
@@ -47,7 +48,7 @@ public sealed class TreeEnsemble : IMarginModel
         _nodes = [.. nodes];
     }
 
-    /// <summary>Trees whose margin is the mean of several models'.</summary>
+    /// <summary>Returns an ensemble whose margin is the mean of several models' margins.</summary>
     /// <param name="models">At least one, all of the same features.</param>
     public static TreeEnsemble MeanOf(IReadOnlyList<TreeEnsemble> models)
     {
@@ -61,10 +62,10 @@ public sealed class TreeEnsemble : IMarginModel
     /// <inheritdoc/>
     public int Features { get; }
 
-    /// <summary>How many trees there are.</summary>
+    /// <summary>The number of trees.</summary>
     public int Trees => _roots.Length;
 
-    /// <summary>The expected margin of a row of which nothing is known.</summary>
+    /// <summary>The expected margin before any feature is known.</summary>
     public double BaseMargin { get; }
 
     /// <inheritdoc/>
@@ -88,7 +89,7 @@ public sealed class TreeEnsemble : IMarginModel
     }
 
     /// <inheritdoc/>
-    /// <remarks>An ordinary row is one of <see cref="BaseMargin"/>.</remarks>
+    /// <remarks>Contributions are relative to <see cref="BaseMargin"/>.</remarks>
     public double Explain(ReadOnlySpan<float> row, Span<double> contributions)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(row.Length, Features);
@@ -148,7 +149,7 @@ public sealed class TreeEnsemble : IMarginModel
     }
 
     /// <summary>Restores what <see cref="Write"/> wrote.</summary>
-    /// <exception cref="InvalidDataException">It is something else.</exception>
+    /// <exception cref="InvalidDataException">The data has a different format.</exception>
     public static TreeEnsemble Read(BinaryReader reader)
     {
         ArgumentNullException.ThrowIfNull(reader);
@@ -156,7 +157,7 @@ public sealed class TreeEnsemble : IMarginModel
         var (treeCount, nodeCount) = (reader.ReadInt32(), reader.ReadInt32());
         if (features < 1 || treeCount is < 0 or > 1_000_000 || nodeCount < treeCount || nodeCount > 100_000_000)
         {
-            throw new InvalidDataException("These are not trees.");
+            throw new InvalidDataException("The tree ensemble header is invalid.");
         }
 
         var roots = new int[treeCount];
@@ -192,19 +193,18 @@ public sealed class TreeEnsemble : IMarginModel
 }
 
 /// <summary>A node of a tree.</summary>
-/// <param name="Feature">Position of the value that is asked for; -1 in a leaf.</param>
+/// <param name="Feature">The index of the split feature; -1 in a leaf.</param>
 /// <param name="Threshold">A value up to it goes left.</param>
 /// <param name="IsMissingLeft">Whether a missing value goes left.</param>
 /// <param name="Left">Number of the left child; the right one comes next.</param>
-/// <param name="Value">What the tree adds to the margin: of a leaf; of another node, what is expected there.</param>
+/// <param name="Value">A leaf's contribution to the margin, or the expected contribution at an inner node.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct TreeNode(int Feature, float Threshold, bool IsMissingLeft, int Left, double Value)
 {
-    /// <summary>Whether it is a leaf.</summary>
     public bool IsLeaf => Feature < 0;
 
     /// <summary>Number of the child that a value leads to.</summary>
-    /// <remarks>Without a branch, which a processor would guess wrong every other time.</remarks>
+    /// <remarks>Branch-free, because the processor would mispredict half of the time.</remarks>
     public int Next(float value)
     {
         var isLeft = (value <= Threshold) | (IsMissingLeft & float.IsNaN(value));

@@ -5,10 +5,10 @@ namespace Ecom.Algorithms.Customers;
 
 /// <summary>BG/NBD and MBG/NBD: after each purchase a customer may leave.</summary>
 /// <remarks>
-/// Fader, Hardie and Lee, "Counting your customers the easy way", 2005; by Batislam, Denizel and Filiztekin, 2007, they
-/// may leave after the first purchase too. BG/NBD calls everybody alive who bought once: take its expected purchases,
-/// never its probability to be alive, to find those who leave. Cost of a fit: about 1,000 passes over the different
-/// histories.
+/// Fader, Hardie and Lee, "Counting your customers the easy way", 2005. In the variant of Batislam, Denizel and
+/// Filiztekin, 2007, customers may also drop out after the first purchase. BG/NBD treats every one-time buyer as alive,
+/// so use its expected purchases, not its probability of being alive, to detect churn. A fit takes about 1,000 passes
+/// over the distinct histories.
 /// </remarks>
 public sealed class BetaGeometricModel : ILifetimeModel
 {
@@ -19,7 +19,7 @@ public sealed class BetaGeometricModel : ILifetimeModel
     private readonly double _a;
     private readonly double _b;
 
-    // Times that a customer could have left, beyond their repeats.
+    // The number of dropout opportunities in addition to the repeat purchases.
     private readonly int _first;
 
     internal BetaGeometricModel(double[] parameters, int first, double logLikelihood)
@@ -30,7 +30,7 @@ public sealed class BetaGeometricModel : ILifetimeModel
 
     /// <summary>Restores a fitted model.</summary>
     /// <param name="parameters">Its <see cref="Parameters"/>.</param>
-    /// <param name="leavesAfterFirst">As it was fitted.</param>
+    /// <param name="leavesAfterFirst">The value that was used for fitting.</param>
     public static BetaGeometricModel Of(IReadOnlyDictionary<string, double> parameters, bool leavesAfterFirst)
     {
         ArgumentNullException.ThrowIfNull(parameters);
@@ -57,9 +57,9 @@ public sealed class BetaGeometricModel : ILifetimeModel
         : leaving > 1 - FewestLeavers ? "degenerate: by this fit every customer leaves at once" : null;
 
     /// <summary>Fits by maximum likelihood.</summary>
-    /// <param name="histories">One a customer.</param>
+    /// <param name="histories">One history per customer.</param>
     /// <param name="leavesAfterFirst">Whether a customer may leave after their first purchase: MBG/NBD.</param>
-    /// <exception cref="ArgumentException">Nobody came back, or a history cannot be.</exception>
+    /// <exception cref="ArgumentException">There are no repeat purchases, or a history is invalid.</exception>
     public static BetaGeometricModel Fit(IReadOnlyList<PurchaseHistory> histories, bool leavesAfterFirst)
     {
         var groups = PurchaseHistory.Group(histories);
@@ -82,12 +82,12 @@ public sealed class BetaGeometricModel : ILifetimeModel
     public double ExpectedPurchases(PurchaseHistory history, double time)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(time);
-        // The formula has a gap at a = 1, which its limit fills.
+        // The formula is singular at a = 1, so its limit is approximated.
         var a = Math.Abs(_a - 1) < 1e-7 ? 1 + 1e-7 : _a;
         var (rate, stays) = (_r + history.Repeats, _b + history.Repeats + _first);
         var all = a + stays - 1;
         var z = time / (_alpha + history.Age + time);
-        // Of Euler's two forms of the same function, the one that stays small.
+        // Use whichever of Euler's two equivalent forms avoids overflow.
         var without = a < rate
             ? Math.Pow(1 - z, a - 1) * Hypergeometric.Value(all - rate, a - 1, all, z)
             : Math.Pow(1 - z, rate) * Hypergeometric.Value(rate, stays, all, z);

@@ -3,11 +3,11 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>What a customer does within a number of days, learnt from the orders and visits of all.</summary>
+/// <summary>Predicts a customer's purchases within a horizon, trained on all customers' orders and visits.</summary>
 /// <remarks>
-/// Whether they buy is the mean of a logistic regression and boosted trees; what they then spend is log-normal around
-/// what other trees expect. Both follow the season. Immutable and thread-safe; a score takes microseconds and needs no
-/// library.
+/// The purchase log-odds are the mean of a logistic regression and boosted trees. A buyer's spend is log-normal around
+/// the prediction of a second ensemble. Both are adjusted for the season. Immutable and thread-safe; scoring takes
+/// microseconds and needs no library.
 /// </remarks>
 public sealed class CustomerModel
 {
@@ -15,13 +15,13 @@ public sealed class CustomerModel
 
     private const int Reasons = 3;
 
-    /// <summary>For so many days it answers.</summary>
+    /// <summary>The prediction horizon in days.</summary>
     public required int Days { get; init; }
 
     /// <summary>Log-odds that a customer buys, in an ordinary season.</summary>
     public required LogisticTerms BuyingTerms { get; init; }
 
-    /// <summary>The same from trees; the mean of both counts.</summary>
+    /// <summary>The same log-odds from trees. The two are averaged.</summary>
     public required TreeEnsemble BuyingTrees { get; init; }
 
     /// <summary>The logarithm of what a buyer spends.</summary>
@@ -30,19 +30,19 @@ public sealed class CustomerModel
     /// <summary>Standard deviation of that logarithm.</summary>
     public required double Spread { get; init; }
 
-    /// <summary>Mean spend against e to the expected logarithm.</summary>
+    /// <summary>The ratio of the mean spend to the exponential of the predicted log spend.</summary>
     public required double MeanFactor { get; init; }
 
-    /// <summary>How much busier the shop is in the days ahead than in those learnt from.</summary>
+    /// <summary>The shop's expected activity in the horizon, relative to the training period.</summary>
     public required double Season { get; init; }
 
-    /// <summary>Values of a row of <see cref="CustomerRow"/> that it was learnt from.</summary>
+    /// <summary>The number of <see cref="CustomerRow"/> features that the model was trained on.</summary>
     public int Width => BuyingTerms.Features;
 
-    /// <summary>Tells what a customer will do.</summary>
-    /// <param name="orders">Their orders in the order of time.</param>
+    /// <summary>Predicts a customer's purchases.</summary>
+    /// <param name="orders">The customer's orders, in chronological order.</param>
     /// <param name="visits">Their visits, in any order.</param>
-    /// <param name="nowMs">From when on, milliseconds since 1970; what is later has no part.</param>
+    /// <param name="nowMs">The start of the horizon, in Unix milliseconds. Later data is ignored.</param>
     /// <returns>Null before the first order.</returns>
     public CustomerForecast? Score(
         ReadOnlySpan<CustomerOrder> orders, ReadOnlySpan<CustomerVisit> visits, long nowMs)
@@ -75,16 +75,18 @@ public sealed class CustomerModel
             SelectReasons(row, spending));
     }
 
-    /// <summary>Probability to buy and mean spend, without the reasons, which take most of the time.</summary>
-    /// <param name="row">What <see cref="CustomerRow.Fill"/> made.</param>
+    /// <summary>
+    /// Returns the purchase probability and mean spend without the explanations, which take most of the time.
+    /// </summary>
+    /// <param name="row">A row written by <see cref="CustomerRow.Fill"/>.</param>
     public (double Buys, double MeanSpend) Estimate(ReadOnlySpan<float> row)
     {
         var (_, buys, ofBuyer) = Expect((BuyingTerms.Margin(row) + BuyingTrees.Margin(row)) / 2, Spending.Margin(row));
         return (buys, buys * ofBuyer * MeanFactor);
     }
 
-    /// <summary>Probability to buy alone, for half the time.</summary>
-    /// <param name="row">What <see cref="CustomerRow.Fill"/> made.</param>
+    /// <summary>Returns only the purchase probability, which takes half the time.</summary>
+    /// <param name="row">A row written by <see cref="CustomerRow.Fill"/>.</param>
     public double EstimateBuys(ReadOnlySpan<float> row) =>
         Expect((BuyingTerms.Margin(row) + BuyingTrees.Margin(row)) / 2, logSpend: 0).Buys;
 
@@ -105,8 +107,8 @@ public sealed class CustomerModel
         return bytes.ToArray();
     }
 
-    /// <summary>Restores what <see cref="ToBytes"/> gave.</summary>
-    /// <exception cref="InvalidDataException">It is something else, or was cut off.</exception>
+    /// <summary>Restores a model from the output of <see cref="ToBytes"/>.</summary>
+    /// <exception cref="InvalidDataException">The data has a different format or is truncated.</exception>
     public static CustomerModel FromBytes(byte[] bytes)
     {
         using var reader = new BinaryReader(new MemoryStream(bytes));
@@ -133,7 +135,7 @@ public sealed class CustomerModel
             return (width == CustomerRow.Names.Count || width == CustomerRow.OfOrders)
                 && model.BuyingTrees.Features == width && model.Spending.Features == width
                 && days > 0 && spread >= 0 && meanFactor > 0 && season > 0
-                    ? model : throw new InvalidDataException("This is a customer model of other features.");
+                    ? model : throw new InvalidDataException("The customer model has different features.");
         }
         catch (Exception broken) when (broken is EndOfStreamException or FormatException)
         {
@@ -149,7 +151,7 @@ public sealed class CustomerModel
         return (usual, buys, Math.Exp(logSpend) * Season * usual / buys);
     }
 
-    /// <summary>The strongest first; values that say nearly the same count as one.</summary>
+    /// <summary>Returns the strongest contributions first. Closely related features are combined.</summary>
     private static CustomerReason[] SelectReasons(ReadOnlySpan<float> row, ReadOnlySpan<double> contributions)
     {
         Span<double> weights = stackalloc double[row.Length];
@@ -176,12 +178,12 @@ public sealed class CustomerModel
     }
 }
 
-/// <summary>What a customer will do within the days of the model.</summary>
+/// <summary>A customer's predicted behaviour within the model's horizon.</summary>
 /// <param name="Buys">The probability that they order.</param>
-/// <param name="MedianSpend">They spend as likely more as less; 0 if they more likely buy nothing.</param>
-/// <param name="MeanSpend">What customers like them spend in the mean: take it for sums over customers.</param>
-/// <param name="WhyBuys">What weighs most in <paramref name="Buys"/>, the heaviest first.</param>
-/// <param name="WhySpend">What weighs most in <paramref name="MeanSpend"/>, the heaviest first.</param>
+/// <param name="MedianSpend">The median spend; 0 if a purchase is less likely than not.</param>
+/// <param name="MeanSpend">The expected spend. Use it for totals over customers.</param>
+/// <param name="WhyBuys">The strongest contributions to <paramref name="Buys"/>, in descending order.</param>
+/// <param name="WhySpend">The strongest contributions to <paramref name="MeanSpend"/>, in descending order.</param>
 public sealed record CustomerForecast(
     double Buys,
     double MedianSpend,
@@ -189,9 +191,8 @@ public sealed record CustomerForecast(
     IReadOnlyList<CustomerReason> WhyBuys,
     IReadOnlyList<CustomerReason> WhySpend);
 
-/// <summary>Something about a customer that speaks for or against.</summary>
-/// <param name="Name">What, one of <see cref="CustomerRow.Names"/>.</param>
-/// <param name="Value">Their value of it.</param>
-/// <param name="Weight">What it adds to the log-odds, or to the logarithm of the spend, of an ordinary customer.
-/// </param>
+/// <summary>One feature's contribution to a customer prediction.</summary>
+/// <param name="Name">The feature name, one of <see cref="CustomerRow.Names"/>.</param>
+/// <param name="Value">The customer's value of the feature.</param>
+/// <param name="Weight">The contribution to the log-odds or log spend, relative to an average customer.</param>
 public readonly record struct CustomerReason(string Name, double Value, double Weight);

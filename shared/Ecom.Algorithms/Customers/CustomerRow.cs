@@ -1,18 +1,18 @@
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>What a customer's orders and visits tell at an instant, as a row to learn from and to score.</summary>
-/// <remarks>One class for both, so that they cannot differ. Values are ln(1 + x), NaN where there is none.</remarks>
+/// <summary>Computes a customer's features from their orders and visits at a point in time.</summary>
+/// <remarks>Training and scoring share this class to avoid skew. Values are ln(1 + x), or NaN if missing.</remarks>
 public static class CustomerRow
 {
     private const double Day = 86_400_000;
 
-    /// <summary>Days that visits are looked back upon.</summary>
+    /// <summary>The lookback window for visits, in days.</summary>
     public const int VisitDays = 90;
 
     private static readonly int[] _windows = [30, 60, 90, 180];
     private static readonly int[] _recent = [7, 30, VisitDays];
 
-    /// <summary>What each value is, in words.</summary>
+    /// <summary>The display name of each feature.</summary>
     public static IReadOnlyList<string> Names { get; } =
     [
         "days since the last order", "days since the first order", "orders", "days with an order", "spent in all",
@@ -28,10 +28,12 @@ public static class CustomerRow
         .. _recent.Select(days => $"searches in {days} days"),
     ];
 
-    /// <summary>How many of the first values orders alone give: a shop without visits learns from these.</summary>
+    /// <summary>
+    /// The number of leading features derived from orders alone. A shop without visits uses only these.
+    /// </summary>
     public static int OfOrders => 14 + (2 * _windows.Length);
 
-    // For each value the one that a person reads instead: several say nearly the same.
+    // Maps each feature to the one shown in explanations, because several are closely related.
     internal static ReadOnlySpan<int> ReasonOf =>
         
     [
@@ -40,10 +42,12 @@ public static class CustomerRow
     ];
 
     /// <summary>Fills a row.</summary>
-    /// <param name="row">Takes as many values as there are <see cref="Names"/>, or <see cref="OfOrders"/>.</param>
-    /// <param name="orders">The customer's orders in the order of time.</param>
+    /// <param name="row">
+    /// Receives one value per entry of <see cref="Names"/>, or only the first <see cref="OfOrders"/>.
+    /// </param>
+    /// <param name="orders">The customer's orders, in chronological order.</param>
     /// <param name="visits">Their visits, in any order.</param>
-    /// <param name="nowMs">The instant; what is not earlier has no part.</param>
+    /// <param name="nowMs">The cutoff time. Only earlier data is used.</param>
     /// <returns>Whether there was an order before.</returns>
     public static bool Fill(
         Span<float> row, ReadOnlySpan<CustomerOrder> orders, ReadOnlySpan<CustomerVisit> visits, long nowMs)
@@ -133,7 +137,7 @@ public static class CustomerRow
     }
 }
 
-/// <summary>Totals of a customer's orders, which are added in the order of time.</summary>
+/// <summary>Running totals of a customer's orders, which must be added chronologically.</summary>
 internal struct OrderSums
 {
     private const double Day = 86_400_000;

@@ -3,15 +3,17 @@ using System.Runtime.InteropServices;
 namespace Ecom.Algorithms.Customers;
 
 /// <summary>An hour in which a customer was in the shop.</summary>
-/// <param name="AtMs">Its start, milliseconds since 1970.</param>
-/// <param name="KnownMs">When it was known to be theirs: later if they signed in later.</param>
-/// <param name="Views">Products looked at.</param>
+/// <param name="AtMs">The start of the hour, in Unix milliseconds.</param>
+/// <param name="KnownMs">
+/// When the visit was attributed to the customer, which is later if they signed in afterwards.
+/// </param>
+/// <param name="Views">The number of product views.</param>
 /// <param name="Carts">Products put into the cart.</param>
 /// <param name="Searches">Searches.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct CustomerVisit(long AtMs, long KnownMs, int Views, int Carts, int Searches);
 
-/// <summary>All that tells what a customer will do.</summary>
-/// <param name="Orders">In the order of time.</param>
-/// <param name="Visits">In any order; empty where a shop keeps none, as for all of its customers.</param>
+/// <summary>A customer's orders and visits.</summary>
+/// <param name="Orders">The orders, in chronological order.</param>
+/// <param name="Visits">The visits, in any order; empty for all customers if the shop records none.</param>
 public sealed record CustomerPast(CustomerOrder[] Orders, CustomerVisit[] Visits);

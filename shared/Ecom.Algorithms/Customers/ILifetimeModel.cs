@@ -1,27 +1,28 @@
 namespace Ecom.Algorithms.Customers;
 
 /// <summary>
-/// Customers buy at random, each at a rate of their own, until they leave without a word. Immutable and thread-safe.
+/// A buy-till-you-die model: each customer buys at their own random rate until they churn unobserved. Immutable and
+/// thread-safe.
 /// </summary>
 public interface ILifetimeModel
 {
-    /// <summary>What the literature calls it.</summary>
+    /// <summary>The model's name in the literature.</summary>
     string Name { get; }
 
     /// <summary>The fitted parameters, by the names of the literature.</summary>
     IReadOnlyDictionary<string, double> Parameters { get; }
 
-    /// <summary>Of the histories that it was fitted on; the higher, the better they are explained.</summary>
+    /// <summary>The log-likelihood of the training histories.</summary>
     double LogLikelihood { get; }
 
-    /// <summary>Why the fit must not be used; null if it is sound.</summary>
+    /// <summary>The reason why the fit is unusable; null if it is valid.</summary>
     string? Fault { get; }
 
-    /// <summary>The probability that a customer will ever come back.</summary>
+    /// <summary>Returns the probability that a customer has not churned.</summary>
     double ProbabilityAlive(PurchaseHistory history);
 
-    /// <summary>Days with a purchase that are expected of a customer.</summary>
+    /// <summary>Returns a customer's expected number of days with a purchase.</summary>
     /// <param name="history">Their history.</param>
-    /// <param name="time">How far from now, not negative, in the unit of the histories.</param>
+    /// <param name="time">The horizon, not negative, in the time unit of the histories.</param>
     double ExpectedPurchases(PurchaseHistory history, double time);
 }

@@ -1,16 +1,16 @@
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>What a customer will still bring, as money of today.</summary>
+/// <summary>Computes the present value of a customer's future purchases.</summary>
 public static class LifetimeValue
 {
     private const int Parts = 24;
 
-    /// <summary>The sum of their expected purchases, each worth less the later it comes.</summary>
-    /// <param name="model">When they buy.</param>
+    /// <summary>Returns the discounted sum of a customer's expected purchases.</summary>
+    /// <param name="model">The purchase frequency model.</param>
     /// <param name="history">Their history.</param>
-    /// <param name="valueOfPurchase">What one of their purchases is worth.</param>
-    /// <param name="time">How far from now, above 0, in the unit of the histories.</param>
-    /// <param name="discount">What money loses in one such unit, for example 0.002 a week; not negative.</param>
+    /// <param name="valueOfPurchase">The customer's expected value per purchase.</param>
+    /// <param name="time">The horizon, above 0, in the time unit of the histories.</param>
+    /// <param name="discount">The discount rate per time unit, not negative, for example 0.002 per week.</param>
     public static double Of(
         ILifetimeModel model, PurchaseHistory history, double valueOfPurchase, double time, double discount)
     {

@@ -2,14 +2,14 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>Looks for the positive parameters that explain the data best.</summary>
+/// <summary>Finds the positive parameters that maximise a likelihood.</summary>
 /// <remarks>
-/// By their logarithms, from several starts, and from the best again until nothing is gained. Parameters stay within
-/// <see cref="Most"/> of their start, so that a fit that runs away ends there and can be recognised.
+/// Searches in log space from several starting points, then restarts from the best until it converges. Parameters stay
+/// within a factor of <see cref="Most"/> of their start, so a diverging fit stops there and can be detected.
 /// </remarks>
 internal static class MaximumLikelihood
 {
-    /// <summary>Most that a parameter can become, and least as its inverse, against its start.</summary>
+    /// <summary>The maximum factor by which a parameter can differ from its starting value.</summary>
     public const double Most = 5_000;
 
     private const int RoughCalls = 300;
@@ -17,8 +17,8 @@ internal static class MaximumLikelihood
     private const int MostRestarts = 10;
     private static readonly double _reach = Math.Log(Most);
 
-    /// <param name="logLikelihood">Of parameters.</param>
-    /// <param name="scale">What the parameters are about.</param>
+    /// <param name="logLikelihood">Computes the log-likelihood of given parameters.</param>
+    /// <param name="scale">The approximate magnitude of each parameter.</param>
     public static (double[] Parameters, double LogLikelihood) Fit(Func<double[], double> logLikelihood, double[] scale)
     {
         var parameters = new double[scale.Length];

@@ -5,9 +5,9 @@ namespace Ecom.Algorithms.Customers;
 
 /// <summary>Pareto/NBD: a customer may leave at any time.</summary>
 /// <remarks>
-/// Schmittlein, Morrison and Colombo, "Counting your customers", 1987; the likelihood as Fader and Hardie wrote it in
-/// 2005, turned by Euler's transformation so that no term grows with the number of purchases. Cost of a fit: about
-/// 1,000 passes over the different histories.
+/// Schmittlein, Morrison and Colombo, "Counting your customers", 1987. The likelihood is Fader and Hardie's (2005),
+/// with Euler's transformation so that no term grows with the number of purchases. A fit takes about 1,000 passes over
+/// the distinct histories.
 /// </remarks>
 public sealed class ParetoModel : ILifetimeModel
 {
@@ -42,8 +42,8 @@ public sealed class ParetoModel : ILifetimeModel
         ? "degenerate: by this fit no customer ever leaves" : null;
 
     /// <summary>Fits by maximum likelihood.</summary>
-    /// <param name="histories">One a customer.</param>
-    /// <exception cref="ArgumentException">Nobody came back, or a history cannot be.</exception>
+    /// <param name="histories">One history per customer.</param>
+    /// <exception cref="ArgumentException">There are no repeat purchases, or a history is invalid.</exception>
     public static ParetoModel Fit(IReadOnlyList<PurchaseHistory> histories)
     {
         var groups = PurchaseHistory.Group(histories);
@@ -66,14 +66,14 @@ public sealed class ParetoModel : ILifetimeModel
     public double ExpectedPurchases(PurchaseHistory history, double time)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(time);
-        // The formula has a gap at s = 1, which its limit fills.
+        // The formula is singular at s = 1, so its limit is approximated.
         var s = Math.Abs(_s - 1) < 1e-7 ? 1 + 1e-7 : _s;
         var stay = _beta + history.Age;
         return (_r + history.Repeats) * stay / ((_alpha + history.Age) * (s - 1))
             * (1 - Math.Pow(stay / (stay + time), s - 1)) * ProbabilityAlive(history);
     }
 
-    // ln(1 / P(alive)): all that may have happened, against what happens if the customer is still there.
+    // ln(1 / P(alive)): the total likelihood divided by the likelihood of the customer still being active.
     private double LogInverseOfAlive(PurchaseHistory history)
     {
         var all = _r + _s + history.Repeats;
@@ -84,7 +84,7 @@ public sealed class ParetoModel : ILifetimeModel
         return then > 0 ? then + Math.Log(1 + (now * Math.Exp(-then))) : Math.Log(now + Math.Exp(then));
     }
 
-    // For customers who were active at a time: that they leave after it, by the integral over all later times.
+    // The term for a customer who is active at a time and drops out later, integrated over all later times.
     private double LogLeftAfter(double time, PurchaseHistory history)
     {
         var all = _r + _s + history.Repeats + 1;

@@ -2,17 +2,19 @@ using System.Runtime.InteropServices;
 
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>All that lifetime models need of a customer; times in any one unit, such as weeks.</summary>
+/// <summary>
+/// A customer's frequency, recency and age for lifetime models, in a consistent time unit such as weeks.
+/// </summary>
 /// <param name="Repeats">Days with a purchase after the first one.</param>
 /// <param name="Last">From the first purchase to the last; 0 without repeats.</param>
 /// <param name="Age">From the first purchase to now.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct PurchaseHistory(int Repeats, double Last, double Age)
 {
-    /// <summary>Makes one of the days on which a customer bought.</summary>
-    /// <param name="days">In any order; several purchases of a day are one.</param>
-    /// <param name="now">The last day that is known; none is later.</param>
-    /// <param name="unit">Days of a unit of time, 7 for weeks.</param>
+    /// <summary>Creates a history from the days on which a customer bought.</summary>
+    /// <param name="days">The days, in any order. Duplicates count once.</param>
+    /// <param name="now">The last observed day, which must not precede any purchase.</param>
+    /// <param name="unit">The days per time unit, such as 7 for weeks.</param>
     public static PurchaseHistory Of(IEnumerable<int> days, int now, double unit)
     {
         var bought = days.Distinct().Order().ToArray();
@@ -21,8 +23,8 @@ public readonly record struct PurchaseHistory(int Repeats, double Last, double A
         return new PurchaseHistory(bought.Length - 1, (bought[^1] - bought[0]) / unit, (now - bought[0]) / unit);
     }
 
-    /// <summary>Equal histories once, with the number of their customers, ordered by repeats.</summary>
-    /// <exception cref="ArgumentException">A history cannot be.</exception>
+    /// <summary>Returns the distinct histories with their customer counts, ordered by repeats.</summary>
+    /// <exception cref="ArgumentException">A history is invalid.</exception>
     internal static (PurchaseHistory History, int Customers)[] Group(IReadOnlyList<PurchaseHistory> histories)
     {
         var counts = new Dictionary<PurchaseHistory, int>();
@@ -31,7 +33,7 @@ public readonly record struct PurchaseHistory(int Repeats, double Last, double A
             if (!(history is { Repeats: >= 0, Last: >= 0, Age: < double.PositiveInfinity }
                 && history.Age >= history.Last))
             {
-                throw new ArgumentException($"{history} cannot be.", nameof(histories));
+                throw new ArgumentException($"{history} is invalid.", nameof(histories));
             }
 
             CollectionsMarshal.GetValueRefOrAddDefault(counts, history, out _)++;

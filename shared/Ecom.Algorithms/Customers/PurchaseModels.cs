@@ -2,16 +2,16 @@ using System.Runtime.InteropServices;
 
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>What customers do within a shorter and a longer time, and what follows from both.</summary>
-/// <param name="Soon">The shorter time.</param>
-/// <param name="Later">The longer time.</param>
+/// <summary>A pair of customer models with a short and a long horizon.</summary>
+/// <param name="Soon">The short-horizon model.</param>
+/// <param name="Later">The long-horizon model.</param>
 public sealed record PurchaseModels(CustomerModel Soon, CustomerModel Later)
 {
     private const double Furthest = 730;
 
-    /// <summary>Tells what a customer will do.</summary>
-    /// <param name="past">What they did.</param>
-    /// <param name="nowMs">From when on, milliseconds since 1970.</param>
+    /// <summary>Predicts a customer's purchases.</summary>
+    /// <param name="past">The customer's orders and visits.</param>
+    /// <param name="nowMs">The start of the horizon, in Unix milliseconds.</param>
     /// <returns>Null before the first order.</returns>
     public PurchaseOutlook? Score(CustomerPast past, long nowMs)
     {
@@ -22,14 +22,14 @@ public sealed record PurchaseModels(CustomerModel Soon, CustomerModel Later)
             return null;
         }
 
-        // Two models may contradict each other a little: nobody buys sooner more likely than later.
+        // The models may disagree slightly, but the longer horizon must not have the lower probability.
         var likely = Math.Max(soon.Buys, later.Buys);
         return new PurchaseOutlook(soon, later with { Buys = likely }, DaysUntilNext(soon.Buys, likely));
     }
 
-    /// <summary>The same probabilities and mean spend without reasons, for many customers.</summary>
-    /// <param name="past">What they did.</param>
-    /// <param name="nowMs">From when on, milliseconds since 1970.</param>
+    /// <summary>Returns the probabilities and mean spend without explanations, for bulk scoring.</summary>
+    /// <param name="past">The customer's orders and visits.</param>
+    /// <param name="nowMs">The start of the horizon, in Unix milliseconds.</param>
     /// <returns>Null before the first order.</returns>
     public PurchaseEstimate? Estimate(CustomerPast past, long nowMs)
     {
@@ -57,7 +57,7 @@ public sealed record PurchaseModels(CustomerModel Soon, CustomerModel Later)
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    /// <exception cref="InvalidDataException">It is something else, or was cut off.</exception>
+    /// <exception cref="InvalidDataException">The data has a different format or is truncated.</exception>
     public static PurchaseModels Read(Stream stream)
     {
         using var reader = new BinaryReader(stream, System.Text.Encoding.UTF8, leaveOpen: true);
@@ -79,7 +79,7 @@ public sealed record PurchaseModels(CustomerModel Soon, CustomerModel Later)
         }
     }
 
-    // A Weibull distribution through both probabilities; its median, unless that lies beyond what can be said.
+    // The median of a Weibull distribution through both probabilities; null if it is beyond two years.
     private double? DaysUntilNext(double soon, double later)
     {
         var (near, far) = (Hazard(soon), Hazard(later));
@@ -91,16 +91,15 @@ public sealed record PurchaseModels(CustomerModel Soon, CustomerModel Later)
     }
 }
 
-/// <summary>What a customer will do, in short.</summary>
-/// <param name="Soon">Probability of an order within the shorter time.</param>
-/// <param name="Later">Within the longer time.</param>
-/// <param name="MeanSpend">What such customers spend in the longer time, in the mean.</param>
+/// <summary>A customer's predicted purchases, without explanations.</summary>
+/// <param name="Soon">The probability of an order within the short horizon.</param>
+/// <param name="Later">The probability of an order within the long horizon.</param>
+/// <param name="MeanSpend">The expected spend within the long horizon.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct PurchaseEstimate(double Soon, double Later, double MeanSpend);
 
-/// <summary>What a customer will do.</summary>
-/// <param name="Soon">Within the shorter time.</param>
-/// <param name="Later">Within the longer time.</param>
-/// <param name="DaysUntilNext">As likely sooner as later comes the next order; null if that is beyond two
-/// years.</param>
+/// <summary>A customer's predicted purchases.</summary>
+/// <param name="Soon">The prediction for the short horizon.</param>
+/// <param name="Later">The probability of an order within the long horizon.</param>
+/// <param name="DaysUntilNext">The median number of days until the next order; null if it is beyond two years.</param>
 public sealed record PurchaseOutlook(CustomerForecast Soon, CustomerForecast Later, double? DaysUntilNext);

@@ -1,35 +1,34 @@
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>How much busier than usual a shop is at a time of the year.</summary>
+/// <summary>A seasonal index of how busy a shop is throughout the year.</summary>
 /// <remarks>
-/// The index of a day is the orders of the week around it against those of the year around it, as far as the history
-/// reaches: growth over years has no part in it. Days to come have the index of the same weekday a year before. Where
-/// the history is too short for that, they are as in an ordinary shop, which is busy before Christmas; those next to a
-/// known day also take after it.
+/// A day's index is the order rate of the surrounding week relative to that of the surrounding year, as far as the
+/// history reaches, which removes long-term growth. Future days use the index of the same weekday a year earlier. If
+/// the history is too short, a default profile with a Christmas peak is used, blended with nearby known days.
 /// </remarks>
 public sealed class Season
 {
     private const double Day = 86_400_000;
     private const int Year = 364;
 
-    // After so many days, a third is left of what makes a day unusual.
+    // A day's deviation from the default profile decays to about a third after this many days.
     private const double Lasting = 7;
 
-    // U.S. Census Bureau, "Quarterly retail e-commerce sales": what was sold from October to December against the same
-    // adjusted for seasons, and the rest of the year accordingly.
+    // U.S. Census Bureau, "Quarterly retail e-commerce sales": the ratio of raw to seasonally adjusted sales for
+    // October to December, and for the rest of the year.
     private const double LastQuarter = 1.19;
     private const double OtherQuarters = 0.94;
 
     private readonly long _firstDay;
 
-    // Orders before each day since the first, and in all.
+    // The cumulative number of orders before each day, ending with the total.
     private readonly long[] _before;
 
-    // The ordinary indices of the same days.
+    // The cumulative default indices of the same days.
     private readonly double[] _ordinaryBefore;
 
-    /// <param name="ordersMs">When orders came, in any order.</param>
-    /// <param name="nowMs">What is not earlier than this day has no part.</param>
+    /// <param name="ordersMs">The order times, in any order.</param>
+    /// <param name="nowMs">The cutoff. Only earlier days are used.</param>
     public Season(IReadOnlyList<long> ordersMs, long nowMs)
     {
         _firstDay = DayOf(ordersMs.Min());
@@ -66,7 +65,7 @@ public sealed class Season
         return sum / days;
     }
 
-    // How much busier a known day was than in an ordinary shop.
+    // How much busier a known day was than the default profile predicts.
     private double Oddity(long day) => (IndexOf(day) / Ordinary(day)) - 1;
 
     private double IndexOf(long day)

@@ -2,10 +2,12 @@ using static MathNet.Numerics.SpecialFunctions;
 
 namespace Ecom.Algorithms.Customers;
 
-/// <summary>Gamma-Gamma: what a customer's purchases are worth, by their own and by all others'.</summary>
+/// <summary>
+/// The Gamma-Gamma model, which estimates a customer's purchase value from their own and all other purchases.
+/// </summary>
 /// <remarks>
-/// Fader and Hardie, "The Gamma-Gamma model of monetary value", 2013. It assumes that frequent buyers do not
-/// therefore buy for more or less. Immutable and thread-safe.
+/// Fader and Hardie, "The Gamma-Gamma model of monetary value", 2013. It assumes that purchase value is independent of
+/// frequency. Immutable and thread-safe.
 /// </remarks>
 public sealed class SpendModel
 {
@@ -25,10 +27,10 @@ public sealed class SpendModel
         ["p"] = _p, ["q"] = _q, ["gamma"] = _gamma,
     };
 
-    /// <summary>Of the purchases that it was fitted on.</summary>
+    /// <summary>The log-likelihood of the training purchases.</summary>
     public double LogLikelihood { get; }
 
-    /// <summary>Why the fit must not be used; null if it is sound.</summary>
+    /// <summary>The reason why the fit is unusable; null if it is valid.</summary>
     public string? Fault => _q <= 1 ? "degenerate: by this fit the mean purchase is infinite" : null;
 
     /// <summary>Restores a fitted model.</summary>
@@ -40,9 +42,10 @@ public sealed class SpendModel
     }
 
     /// <summary>Fits by maximum likelihood.</summary>
-    /// <param name="customers">Of each how many purchases, and their mean value; those without either do not count.
+    /// <param name="customers">
+    /// Each customer's purchase count and mean value. Customers for whom either is not positive are ignored.
     /// </param>
-    /// <exception cref="ArgumentException">Fewer than two count.</exception>
+    /// <exception cref="ArgumentException">Fewer than two customers are usable.</exception>
     public static SpendModel Fit(IEnumerable<(int Purchases, double Mean)> customers)
     {
         var known = customers.Where(one => one is { Purchases: > 0, Mean: > 0 } && double.IsFinite(one.Mean)).ToArray();
@@ -57,8 +60,8 @@ public sealed class SpendModel
         return new SpendModel(parameters, logLikelihood);
     }
 
-    /// <summary>What a purchase of a customer is worth, in the mean.</summary>
-    /// <param name="purchases">How many are known, not negative.</param>
+    /// <summary>Returns a customer's expected value per purchase.</summary>
+    /// <param name="purchases">The number of observed purchases, not negative.</param>
     /// <param name="mean">Their mean value.</param>
     public double ExpectedValue(int purchases, double mean)
     {

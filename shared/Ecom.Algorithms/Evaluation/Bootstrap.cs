@@ -6,7 +6,7 @@ namespace Ecom.Algorithms.Evaluation;
 /// <param name="High">Upper end.</param>
 public readonly record struct ConfidenceInterval(double Mean, double Low, double High);
 
-/// <summary>Bootstrap: how much a mean would vary with other users.</summary>
+/// <summary>Estimates the sampling uncertainty of a mean by resampling.</summary>
 /// <remarks>Source: Efron, "Bootstrap methods: another look at the jackknife", 1979; percentile interval.</remarks>
 public static class Bootstrap
 {

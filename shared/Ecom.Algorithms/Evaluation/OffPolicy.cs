@@ -1,23 +1,23 @@
 namespace Ecom.Algorithms.Evaluation;
 
-/// <summary>One logged decision, seen by the policy that is to be judged.</summary>
+/// <summary>One logged decision, with its probability under the evaluated policy.</summary>
 /// <param name="Reward">The outcome.</param>
-/// <param name="Logged">Probability in (0, 1] with which it was taken then.</param>
-/// <param name="Target">Probability in [0, 1] with which the judged policy takes it.</param>
+/// <param name="Logged">The probability, in (0, 1], with which the logging policy took the action.</param>
+/// <param name="Target">The probability, in [0, 1], with which the evaluated policy takes it.</param>
 /// <param name="Expected">A model's reward for the decision taken; 0 without a model.</param>
-/// <param name="TargetExpected">The model's mean reward under the judged policy; 0 without a model.</param>
+/// <param name="TargetExpected">The model's mean reward under the evaluated policy; 0 without a model.</param>
 public readonly record struct LoggedDecision(
     double Reward, double Logged, double Target, double Expected = 0, double TargetExpected = 0);
 
-/// <summary>What a policy would have earned a decision, estimated on another policy's log.</summary>
-/// <param name="Ips">Inverse propensity scoring: unbiased, wide.</param>
-/// <param name="Snips">Self-normalised: a little biased, narrower.</param>
+/// <summary>A policy's mean reward per decision, estimated from another policy's log.</summary>
+/// <param name="Ips">Inverse propensity scoring, which is unbiased but has high variance.</param>
+/// <param name="Snips">Self-normalised IPS, which is slightly biased but has lower variance.</param>
 /// <param name="DoublyRobust">Right when either the propensities or the reward model are.</param>
-/// <param name="Logged">What the logging policy earned.</param>
-/// <param name="StandardError">Of <see cref="Snips"/>.</param>
-/// <param name="EffectiveSize">Decisions that the estimate is worth: (Σw)² / Σw².</param>
-/// <param name="Matched">Decisions that the judged policy would take too.</param>
-/// <param name="MeanWeight">Mean importance weight: 1 when the log supports the judged policy everywhere.</param>
+/// <param name="Logged">The mean reward of the logging policy.</param>
+/// <param name="StandardError">The standard error of <see cref="Snips"/>.</param>
+/// <param name="EffectiveSize">The effective sample size: (Σw)² / Σw².</param>
+/// <param name="Matched">The number of decisions that the evaluated policy could also take.</param>
+/// <param name="MeanWeight">The mean importance weight; 1 when the log fully covers the evaluated policy.</param>
 public readonly record struct OffPolicyEstimate(
     double Ips,
     double Snips,
@@ -28,7 +28,7 @@ public readonly record struct OffPolicyEstimate(
     int Matched,
     double MeanWeight);
 
-/// <summary>Judges a policy on the log of another one, before it goes live.</summary>
+/// <summary>Evaluates a policy offline, on the log of another policy.</summary>
 /// <remarks>
 /// Sources: IPS: Horvitz, Thompson, "A generalization of sampling without replacement", 1952; SNIPS: Swaminathan,
 /// Joachims, "The self-normalized estimator for counterfactual learning", NIPS 2015, its standard error by the delta
@@ -39,7 +39,9 @@ public static class OffPolicy
 {
     /// <summary>All estimates in one pass.</summary>
     /// <param name="decisions">The log; empty gives zeros.</param>
-    /// <param name="largestWeight">Weights above it are cut: less variance for a little bias. Default none.</param>
+    /// <param name="largestWeight">
+    /// The cap on importance weights, which trades a little bias for lower variance. Default none.
+    /// </param>
     /// <exception cref="ArgumentException">A logged probability is not in (0, 1], a target one not in [0,
     /// 1].</exception>
     public static OffPolicyEstimate Estimate(

@@ -6,7 +6,7 @@ namespace Ecom.Algorithms.Evaluation;
 /// <summary>Quality of a recommender on held-out interactions.</summary>
 public sealed record RankingReport
 {
-    /// <summary>Places of each list that counted.</summary>
+    /// <summary>The rank cutoff.</summary>
     public required int K { get; init; }
 
     /// <summary>Users with test items, ascending; the arrays below have one entry for each.</summary>
@@ -24,7 +24,7 @@ public sealed record RankingReport
     /// <summary>Mean recall@k; 0 without users.</summary>
     public required double Recall { get; init; }
 
-    /// <summary>Share of all items that stand in at least one of the lists, in [0, 1].</summary>
+    /// <summary>The share of all items that appear in at least one list, in [0, 1].</summary>
     public required double Coverage { get; init; }
 }
 
@@ -36,13 +36,15 @@ public sealed record RankingReport
 /// </remarks>
 public static class RankingEvaluation
 {
-    /// <summary>Ranks for every user with test items and measures the first k places.</summary>
+    /// <summary>Ranks items for every user with test items and evaluates the top k.</summary>
     /// <param name="recommender">The model; its items are the columns of both matrices.</param>
-    /// <param name="train">What the model may know of each user.</param>
-    /// <param name="test">What each user did afterwards.</param>
-    /// <param name="k">Places that count, at least 1.</param>
-    /// <param name="threads">Threads, at least 1; it never changes the result.</param>
-    /// <param name="excluded">What each user is never recommended; null for all of <paramref name="train"/>.</param>
+    /// <param name="train">Each user's training data.</param>
+    /// <param name="test">Each user's held-out interactions.</param>
+    /// <param name="k">The rank cutoff, at least 1.</param>
+    /// <param name="threads">The number of threads, at least 1. It does not affect the result.</param>
+    /// <param name="excluded">
+    /// The items never recommended to each user; null for all of <paramref name="train"/>.
+    /// </param>
     /// <param name="cancellation">Stops the evaluation.</param>
     /// <exception cref="ArgumentException">The shapes differ.</exception>
     public static RankingReport Evaluate(

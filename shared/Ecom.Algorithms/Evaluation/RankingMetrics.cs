@@ -1,14 +1,16 @@
 namespace Ecom.Algorithms.Evaluation;
 
 /// <summary>Quality of one ranked list against the items that turned out to be relevant (binary relevance).</summary>
-/// <remarks>Only the first k places count. A user without relevant items has no value: leave such users out.</remarks>
+/// <remarks>
+/// Only the top k count. The metrics are undefined for users without relevant items, so exclude those users.
+/// </remarks>
 public static class RankingMetrics
 {
     /// <summary>Normalised discounted cumulative gain: gain 1/log2(place + 1), ideal cut at min(k, relevant
     /// items).</summary>
     /// <param name="ranked">Items, best first, distinct.</param>
     /// <param name="relevant">The relevant items, at least one.</param>
-    /// <param name="k">Places that count, at least 1.</param>
+    /// <param name="k">The rank cutoff, at least 1.</param>
     /// <returns>In [0, 1].</returns>
     public static double Ndcg(ReadOnlySpan<int> ranked, IReadOnlySet<int> relevant, int k)
     {

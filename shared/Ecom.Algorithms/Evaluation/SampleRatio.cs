@@ -2,17 +2,19 @@ using MathNet.Numerics;
 
 namespace Ecom.Algorithms.Evaluation;
 
-/// <summary>Whether an experiment's arms got the shares of units that they were promised.</summary>
+/// <summary>Detects a sample ratio mismatch between an experiment's arms.</summary>
 /// <remarks>
 /// Source: Pearson's chi-square test; its use on sample ratios: Fabijan et al., "Diagnosing sample ratio mismatch in
-/// online controlled experiments", KDD 2019. A mismatch means a fault in assignment or logging: the arms are not
+/// online controlled experiments", KDD 2019. A mismatch indicates an assignment or logging error, so the arms are not
 /// comparable. O(arms), deterministic.
 /// </remarks>
 public static class SampleRatio
 {
-    /// <summary>Probability of counts at least this far from the shares, when nothing is wrong.</summary>
+    /// <summary>
+    /// Returns the probability of counts at least this far from the configured shares under correct assignment.
+    /// </summary>
     /// <param name="counts">Units of each arm.</param>
-    /// <param name="weights">Promised share of each arm, above 0; they need not add up to 1.</param>
+    /// <param name="weights">The configured share of each arm, above 0. They need not add up to 1.</param>
     /// <returns>1 with fewer than two arms or without units.</returns>
     /// <exception cref="ArgumentException">Lengths differ or a weight is not above 0.</exception>
     public static double PValue(ReadOnlySpan<long> counts, ReadOnlySpan<double> weights)

@@ -1,12 +1,12 @@
 namespace Ecom.Algorithms.Evaluation;
 
-/// <summary>What was measured on the units (visitors) of one arm.</summary>
+/// <summary>Summary statistics of the units (visitors) in one arm.</summary>
 /// <param name="Count">Units.</param>
 /// <param name="Mean">Mean of their values.</param>
 /// <param name="Variance">Variance of their values, at least 0.</param>
 public readonly record struct ArmSample(long Count, double Mean, double Variance)
 {
-    /// <summary>From the sums that a database keeps; unbiased variance, 0 for fewer than two units.</summary>
+    /// <summary>Creates a sample from running sums. The variance is unbiased, and 0 for fewer than two units.</summary>
     /// <param name="count">Units.</param>
     /// <param name="sum">Sum of their values.</param>
     /// <param name="sumOfSquares">Sum of their squared values.</param>
@@ -31,20 +31,20 @@ public readonly record struct ArmSample(long Count, double Mean, double Variance
     }
 }
 
-/// <summary>A difference of two means with an interval that may be looked at at any time.</summary>
+/// <summary>A difference of two means with an always-valid confidence interval.</summary>
 /// <param name="Difference">Mean of the second arm less that of the first.</param>
 /// <param name="Low">Lower end; minus infinity while there are too few units.</param>
 /// <param name="High">Upper end; infinity while there are too few units.</param>
 /// <param name="PValue">Always-valid p-value in (0, 1].</param>
 public readonly record struct SequentialDifference(double Difference, double Low, double High, double PValue)
 {
-    /// <summary>Whether the interval leaves zero out: the stopping rule.</summary>
+    /// <summary>Whether the interval excludes zero, which is the stopping rule.</summary>
     public bool IsDecided => Low > 0 || High < 0;
 }
 
 /// <summary>
-/// Intervals that hold at all times at once, so that looking every minute and stopping at the first significant look
-/// keeps the promised error rate.
+/// Computes always-valid confidence intervals, which keep their error rate under continuous monitoring and early
+/// stopping.
 /// </summary>
 /// <remarks>
 /// Source: Waudby-Smith, Arbour, Sinha, Kennedy, Ramdas, "Time-uniform central limit theory and asymptotic confidence
@@ -59,7 +59,7 @@ public static class SequentialTest
 
     /// <summary>Interval of one mean.</summary>
     /// <param name="sample">The arm.</param>
-    /// <param name="alpha">Probability in (0, 1) of ever leaving the truth out, for example 0.05.</param>
+    /// <param name="alpha">The probability, in (0, 1), of ever excluding the true value, for example 0.05.</param>
     /// <param name="planned">Units at which the interval is to be narrowest, at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is out of its range.</exception>
     public static ConfidenceInterval OfMean(ArmSample sample, double alpha, double planned)
@@ -76,13 +76,13 @@ public static class SequentialTest
     /// <summary>Interval of the difference of two means.</summary>
     /// <param name="control">First arm.</param>
     /// <param name="treatment">Second arm.</param>
-    /// <param name="alpha">Probability in (0, 1) of ever leaving the truth out.</param>
+    /// <param name="alpha">The probability, in (0, 1), of ever excluding the true value.</param>
     /// <param name="planned">Units of both arms together at which the interval is to be narrowest, at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is out of its range.</exception>
     public static SequentialDifference OfDifference(
         ArmSample control, ArmSample treatment, double alpha, double planned)
     {
-        // Two arms of n each tell as much of the difference as n / 2 units of one sample.
+        // Two arms of n units carry as much information about the difference as one sample of n / 2.
         var rho = Rho(alpha, Math.Max(1, planned / 4));
         var difference = treatment.Mean - control.Mean;
         if (control.Count < FewestUnits || treatment.Count < FewestUnits)

@@ -10,12 +10,12 @@ namespace Ecom.Algorithms.Evaluation;
 /// <param name="Kind">Index of the kind of behaviour; 0 for data of one kind.</param>
 public readonly record struct TimedInteraction(int User, int Item, DateTimeOffset At, float Weight = 1, int Kind = 0);
 
-/// <summary>An honest split: the model learns from before a time and is judged on what followed.</summary>
+/// <summary>A temporal split: the model is trained on events before a cutoff and evaluated on later ones.</summary>
 /// <param name="Train">Everything before the cut, of all users.</param>
 /// <param name="Test">New items from the cut on, of users who have a training part as well.</param>
 public sealed record TimeSplit(Interactions Train, Interactions Test)
 {
-    /// <summary>Cuts at a time: strictly before is train, from then on is test.</summary>
+    /// <summary>Splits at a time. Earlier events are for training and the rest for testing.</summary>
     /// <remarks>
     /// The test part leaves out users without history and, since training items are never recommended again, items that
     /// the user already had.

@@ -2,11 +2,10 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>An ARMA model with a season, fitted to a series that needs no more differences.</summary>
+/// <summary>A seasonal ARMA model fitted to a stationary series.</summary>
 /// <remarks>
-/// Source: Box and Jenkins, "Time series analysis: forecasting and control", 1970: least squares over the series and
-/// what it tells of the time before ("back-forecasting"), which is nearly the likelihood. Gauss and Newton's steps,
-/// damped after Levenberg and Marquardt. O(length · terms²) a step.
+/// Source: Box and Jenkins, "Time series analysis: forecasting and control", 1970. Uses least squares with
+/// back-forecasting, which approximates maximum likelihood, solved by Levenberg-Marquardt. O(length · terms²) per step.
 /// </remarks>
 internal sealed class ArimaModel
 {
@@ -16,7 +15,7 @@ internal sealed class ArimaModel
     private const int PeriodsBefore = 20;
     private const int SeasonsBefore = 2;
 
-    // Partial autocorrelations: beyond the first a step is refused, beyond the second a model.
+    // Limits on partial autocorrelations: a step is rejected above the first, and a model above the second.
     private const double MostTried = 0.99;
     private const double MostLasting = 0.985;
 
@@ -50,13 +49,13 @@ internal sealed class ArimaModel
             : (count * Math.Log(Math.Max(squares / count, 1e-300))) + (2.0 * all * count / (count - all - 1));
     }
 
-    /// <summary>Akaike's criterion for short series: the least is the best; infinite at a model's limits.</summary>
+    /// <summary>The corrected Akaike criterion (AICc); lower is better. Infinite for a model at its limits.</summary>
     public double Criterion { get; }
 
-    /// <summary>Weights of past values, past errors, values and errors of past seasons; last the mean.</summary>
+    /// <summary>The AR, MA, seasonal AR and seasonal MA coefficients, followed by the mean.</summary>
     public ReadOnlySpan<double> Coefficients => _at;
 
-    /// <summary>Continues the series.</summary>
+    /// <summary>Forecasts the series.</summary>
     public double[] Forecast(int horizon)
     {
         var (values, _) = Run(_at, horizon);
@@ -64,7 +63,7 @@ internal sealed class ArimaModel
         return [.. values[^horizon..].Select(value => value + mean)];
     }
 
-    // The least sum of squared errors; its place is left in _at.
+    // Returns the minimum sum of squared errors and leaves the optimum in _coefficients.
     private double Fit()
     {
         var errors = Errors(_at);
@@ -97,7 +96,7 @@ internal sealed class ArimaModel
         return least;
     }
 
-    // How each error moves with each coefficient.
+    // The derivative of each error with respect to each coefficient.
     private double[][] Slopes(double[] errors)
     {
         var slopes = new double[_at.Length][];
@@ -115,7 +114,7 @@ internal sealed class ArimaModel
         return slopes;
     }
 
-    // Where the errors would be least if they went on as straight lines. The matrix is positive definite.
+    // Solves the linearised least squares problem. The matrix is positive definite.
     private double[] Step(double[][] slopes, double[] errors, double damping)
     {
         var count = slopes.Length;
@@ -145,14 +144,14 @@ internal sealed class ArimaModel
         return [.. _at.Select((value, one) => value + (rows[one][count] / rows[one][one]))];
     }
 
-    // Values from before the series to after it, and their errors.
+    // Returns the values and errors from the backcast period to the end of the horizon.
     private (double[] Values, double[] Errors) Run(double[] at, int horizon)
     {
         var (own, errors) = Terms(at);
         var mean = _order.HasMean ? at[^1] : 0;
         var count = _series.Length;
 
-        // Backwards in time a series looks the same to such a model, which so continues it into the past.
+        // The model is time-reversible, so it can extend the series into the past.
         var back = new double[_padding + count + _before];
         for (var t = 0; t < count; t++)
         {
@@ -172,7 +171,7 @@ internal sealed class ArimaModel
         return (values, made);
     }
 
-    // Errors of the known values; behind those the expected ones are filled in.
+    // Computes the errors of the known values, then fills in forecasts after them.
     private void Continue(
         (int Lag, double Weight)[] own, (int Lag, double Weight)[] past, double[] values, double[] errors, int known)
     {
@@ -200,7 +199,7 @@ internal sealed class ArimaModel
         }
     }
 
-    // The product of the polynomials of single periods and of seasons.
+    // Multiplies the non-seasonal and seasonal polynomials.
     private ((int, double)[] Own, (int, double)[] Errors) Terms(double[] at)
     {
         var own = at.AsSpan(0, _order.Own);
@@ -227,7 +226,7 @@ internal sealed class ArimaModel
         return terms;
     }
 
-    // Errors whose squares sum up to what the likelihood wants least: it dislikes models that barely forget.
+    // Errors scaled so that their sum of squares tracks the likelihood, which penalises nearly non-stationary models.
     private double[] Errors(double[] at)
     {
         var errors = Run(at, 0).Errors;
@@ -270,14 +269,14 @@ internal sealed class ArimaModel
     }
 }
 
-/// <summary>How many terms an ARMA model with a season has.</summary>
-/// <param name="Own">Past values.</param>
-/// <param name="Errors">Past errors.</param>
-/// <param name="SeasonOwn">Values of past seasons.</param>
-/// <param name="SeasonErrors">Errors of past seasons.</param>
-/// <param name="HasMean">Whether the values lie around a mean other than 0.</param>
+/// <summary>The order of a seasonal ARMA model.</summary>
+/// <param name="Own">The number of autoregressive terms.</param>
+/// <param name="Errors">The number of moving-average terms.</param>
+/// <param name="SeasonOwn">The number of seasonal autoregressive terms.</param>
+/// <param name="SeasonErrors">The number of seasonal moving-average terms.</param>
+/// <param name="HasMean">Whether the model has a non-zero mean.</param>
 internal readonly record struct ArimaOrder(int Own, int Errors, int SeasonOwn, int SeasonErrors, bool HasMean)
 {
-    /// <summary>Numbers to fit.</summary>
+    /// <summary>The number of coefficients.</summary>
     public int Count => Own + Errors + SeasonOwn + SeasonErrors + (HasMean ? 1 : 0);
 }

@@ -1,17 +1,19 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>ARIMA with a season, whose differences and terms are found by tests and a stepwise search.</summary>
+/// <summary>
+/// Seasonal ARIMA whose differencing is chosen by tests and whose order is chosen by stepwise search.
+/// </summary>
 /// <remarks>
 /// Source: Hyndman and Khandakar, "Automatic time series forecasting: the forecast package for R", J. of Statistical
-/// Software 2008. Series whose steps are more even as shares than as amounts are taken by their logarithms. Up to 60
-/// models are fitted; short and constant series are left to <see cref="Theta"/>.
+/// Software 2008. A series is log-transformed if that stabilises its variance. Up to 60 models are fitted; short and
+/// constant series fall back to <see cref="Theta"/>.
 /// </remarks>
 /// <param name="season">Periods of a season, at least 1 (1: none).</param>
 public sealed class AutomaticArima(int season) : IForecaster
 {
     private const int ShortestSeries = 12;
 
-    // What is older tells more of other times than of the next ones, and costs the most.
+    // Older values are less relevant and dominate the cost.
     private const int Longest = 300;
     private const int MostSeasons = 6;
 
@@ -77,7 +79,7 @@ public sealed class AutomaticArima(int season) : IForecaster
 
         while (tried.Count < MostModels && Neighbours(order, mayHaveMean).Any(Try))
         {
-            // Goes on from the better one.
+            // Continue from the improved model.
         }
 
         return best;
@@ -99,7 +101,7 @@ public sealed class AutomaticArima(int season) : IForecaster
         }
     }
 
-    // One term more or less, or one of both kinds; or the mean.
+    // Adds or removes one term, one term of each kind, or the mean.
     private static IEnumerable<ArimaOrder> Neighbours(ArimaOrder order, bool mayHaveMean)
     {
         foreach (var (own, errors) in _moves)
@@ -122,7 +124,7 @@ public sealed class AutomaticArima(int season) : IForecaster
         return forecast;
     }
 
-    // By the likelihood of steps from season to season (Box and Cox, "An analysis of transformations", 1964).
+    // Compares the likelihood of the seasonal differences (Box and Cox, "An analysis of transformations", 1964).
     private static bool IsEvenerInLogs(double[] series, int lag)
     {
         if (series.Min() <= 0)

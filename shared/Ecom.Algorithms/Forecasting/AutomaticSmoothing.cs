@@ -1,9 +1,9 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Exponential smoothing in every form that suits the series, each by how likely it is.</summary>
+/// <summary>Averages all suitable exponential smoothing models, weighted by their likelihood.</summary>
 /// <remarks>
-/// The forms are those of <see cref="SmoothingModel"/>, weighed by Akaike's criterion (Burnham and Anderson, "Model
-/// selection and multimodel inference", 2002): the best alone is seldom much better than the next, and may be wrong.
+/// The forms of <see cref="SmoothingModel"/> are combined with Akaike weights (Burnham and Anderson, "Model selection
+/// and multimodel inference", 2002), because the best is seldom much better than the next and may be wrong.
 /// </remarks>
 /// <param name="season">Periods of a season, at least 1 (1: none).</param>
 public sealed class AutomaticSmoothing(int season) : IForecaster

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Forecasts the past: rolling origins, each knowing only what came before it.</summary>
+/// <summary>Rolling-origin back-testing, in which each forecast uses only earlier data.</summary>
 /// <remarks>
 /// Source: Tashman, "Out-of-sample tests of forecasting accuracy", Int. J. of Forecasting 2000; MASE: Hyndman and
 /// Koehler 2006. Cost: one fit an origin. Deterministic.
@@ -56,7 +56,7 @@ public static class Backtest
         };
     }
 
-    // The newest origins that have a whole horizon after them and enough history before; at least the last of them.
+    // The newest origins with a full horizon after them and enough history before; the last one is always included.
     private static (int First, int Last) Origins(int length, BacktestOptions options)
     {
         var last = length - options.Horizon;
@@ -80,7 +80,7 @@ public static class Backtest
         return (absolute, squared);
     }
 
-    // Older origins set the width for the newer ones and the other way round: neighbours overlap too much to be fair.
+    // Older origins set the interval width for newer ones and vice versa, because adjacent origins overlap too much.
     private static (double? Inner, double? Outer) Coverage(double[][] errors, ReadOnlySpan<double> series)
     {
         if (errors.Length < 2)

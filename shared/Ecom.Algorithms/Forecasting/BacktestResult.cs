@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Where and how far <see cref="Backtest.Run"/> looks.</summary>
+/// <summary>The origins and horizon of <see cref="Backtest.Run"/>.</summary>
 public sealed record BacktestOptions
 {
     /// <summary>Periods ahead, at least 1.</summary>
@@ -9,11 +9,13 @@ public sealed record BacktestOptions
     /// <summary>Periods of a season, at least 1; the scale of MASE and RMSSE is the error of repeating it.</summary>
     public required int Season { get; init; }
 
-    /// <summary>Most origins, at least 1; the latest are taken, one period apart. Default 20.</summary>
+    /// <summary>The maximum number of origins, at least 1. The latest are used, one period apart. Default 20.</summary>
     public int Origins { get; init; } = 20;
 
-    /// <summary>Fewest periods before an origin. Default: two seasons. A shorter series still gets one origin if it
-    /// can.</summary>
+    /// <summary>
+    /// The minimum number of periods before an origin. Default: two seasons. A shorter series still gets one origin if
+    /// possible.
+    /// </summary>
     public int? MinimumHistory { get; init; }
 }
 
@@ -64,9 +66,12 @@ public sealed record BacktestResult
             : Math.Sqrt(Errors.Average(row => Math.Pow(row[..periods].Sum(), 2)));
     }
 
-    /// <summary>What the total of the first periods exceeded its forecast by in no more than 1 − level of the
-    /// past.</summary>
-    /// <remarks>Totals of neighbouring origins share most of their periods: so many count as one.</remarks>
+    /// <summary>
+    /// Returns a quantile of the amount by which the total of the first periods exceeded its forecast.
+    /// </summary>
+    /// <remarks>
+    /// Totals of adjacent origins overlap, so the effective sample size is divided by the number of periods.
+    /// </remarks>
     /// <param name="periods">Periods to add up, in [1, horizon].</param>
     /// <param name="level">In (0, 1).</param>
     /// <returns>Null without origins; the greatest excess if there are too few for the level.</returns>

@@ -1,12 +1,16 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>The median of methods that err in different ways: no single one can spoil it.</summary>
+/// <summary>The median of several diverse methods, which is robust to any one of them failing.</summary>
 /// <remarks>
-/// <para>Source: Petropoulos and Svetunkov, "A simple combination of univariate models", Int. J. of Forecasting 2020,
-/// with other methods: exponential smoothing, both forms of Theta and ARIMA.</para>
-/// <para>A season of more than two dozen periods, such as the weeks of a year, is too long to be smoothed: there the
-/// median is that of smoothing without a season, of <see cref="SeveralSeasons"/> and of ARIMA, all by the last six
-/// seasons. A long series that is said to have none is taken as one of weeks.</para>
+/// <para>
+/// Source: Petropoulos and Svetunkov, "A simple combination of univariate models", Int. J. of Forecasting 2020, with
+/// other methods: exponential smoothing, both forms of Theta and ARIMA.
+/// </para>
+/// <para>
+/// Seasons longer than 24 periods are too long for smoothing. They use the median of non-seasonal smoothing,
+/// <see cref="SeveralSeasons"/> and ARIMA on the last six seasons. A long series without a stated season is assumed to
+/// be weekly.
+/// </para>
 /// </remarks>
 /// <param name="season">Periods of a season, at least 1 (1: none is known).</param>
 public sealed class CombinedMethods(int season) : IForecaster

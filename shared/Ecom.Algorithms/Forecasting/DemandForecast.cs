@@ -21,8 +21,8 @@ public sealed record DemandForecast
     /// <summary>Upper ends of the 95 % intervals.</summary>
     public required double[] High95 { get; init; }
 
-    /// <summary>The same with more or less demand in each period, as a known event brings it.</summary>
-    /// <param name="factors">One a period.</param>
+    /// <summary>Returns the forecast scaled by a factor per period, such as the effect of a known event.</summary>
+    /// <param name="factors">One factor per period.</param>
     public DemandForecast Times(double[] factors)
     {
         double[] Scaled(double[] values) => [.. values.Zip(factors, (value, factor) => value * factor)];

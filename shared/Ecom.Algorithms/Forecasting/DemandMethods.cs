@@ -2,18 +2,18 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>The methods for a product's daily demand: those that are tried on it, and all that can be fixed.</summary>
+/// <summary>The daily demand forecasting methods: the candidates for a product, and all that can be pinned.</summary>
 /// <param name="horizon">Days ahead.</param>
-/// <param name="judgedDays">Last days of a series that its back-test forecasts.</param>
+/// <param name="judgedDays">The number of most recent days that the back-test forecasts.</param>
 public sealed class DemandMethods(int horizon, int judgedDays)
 {
     private const int Week = 7;
     private const int Year = 364;
 
-    // Fewer days tell neither the kind of demand nor the weights of smoothing.
+    // Fewer days are not enough to classify demand or fit smoothing weights.
     private const int FewestDays = 56;
 
-    // A slow seller sold on fewer than half of so many days.
+    // A slow seller has sales on fewer than half of this many recent days.
     private const int LateDays = 112;
 
     // A best seller has this share of the shop's order lines, so no shop has more than about 200.
@@ -46,16 +46,19 @@ public sealed class DemandMethods(int horizon, int judgedDays)
     /// <summary>Methods that need nothing but the series, and cost little.</summary>
     public static IReadOnlyList<IForecaster> Simple { get; } = [.. _plain, _theta];
 
-    /// <summary>Every name that can be fixed. The first three are learnt from all products.</summary>
+    /// <summary>The names of all methods that can be pinned. The first three are trained on all products.</summary>
     public static IReadOnlyList<string> Names { get; } =
     [
         "boosted-mean", "shop-share", "new-product", .. _fast.Select(method => method.Name), "ets", "arima", "mstl",
         "combined",
     ];
 
-    /// <summary>What is tried on a product; the first wins ties and series too short for a back-test.</summary>
+    /// <summary>
+    /// Returns the candidate methods for a product. The first wins ties and is used if the series is too short to
+    /// back-test.
+    /// </summary>
     /// <param name="product">The product.</param>
-    /// <param name="learnt">What was learnt from all products; null without.</param>
+    /// <param name="learnt">The method trained on all products; null if there is none.</param>
     public IReadOnlyList<IForecaster> For(DemandHistory product, IForecaster? learnt)
     {
         ArgumentNullException.ThrowIfNull(product);
@@ -65,7 +68,7 @@ public sealed class DemandMethods(int horizon, int judgedDays)
         return [.. learnt is null ? [] : new[] { learnt }, .. _plain, .. suited];
     }
 
-    /// <summary>A method for one series; null for an unknown name, and for one that is learnt.</summary>
+    /// <summary>Returns a method by name; null if it is unknown or is trained on all products.</summary>
     public IForecaster? Named(string name, double[] series)
     {
         ArgumentNullException.ThrowIfNull(series);
@@ -75,7 +78,7 @@ public sealed class DemandMethods(int horizon, int judgedDays)
             "arima" => new WeeklyFits(new AutomaticArima(Week), series),
             "combined" => new WeeklyFits(new CombinedMethods(Week), series),
 
-            // The year counts only if the back-test can judge it.
+            // Yearly seasonality is used only if the back-test can evaluate it.
             "mstl" => new WeeklyFits(
                 series.Length - judgedDays - Week > 2 * Year ? new SeveralSeasons(Week, Year) : new(Week), series),
             _ => Array.Find(_fast, method => method.Name == name),
@@ -86,7 +89,7 @@ public sealed class DemandMethods(int horizon, int judgedDays)
         ? new RunningSmoothing(series, series.Length - judgedDays, Week, horizon)
         : new WeeklyFits(new AutomaticSmoothing(Week), series);
 
-    // Days that were all alike tell nothing of the weights.
+    // The weights cannot be fitted to a constant series.
     private bool CanRun(double[] series) =>
         series.Length - judgedDays >= FewestDays && series.AsSpan(..^judgedDays).ContainsAnyExcept(series[0]);
 

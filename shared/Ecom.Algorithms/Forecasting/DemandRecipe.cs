@@ -4,42 +4,45 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>The recipe: from the daily demand of one product to its forecast, back-tests and stock levels.</summary>
+/// <summary>Computes a product's forecast, back-tests and stock levels from its daily demand.</summary>
 /// <param name="horizon">Days ahead.</param>
-/// <param name="origins">Most origins of the back-test.</param>
+/// <param name="origins">The maximum number of back-test origins.</param>
 public sealed class DemandRecipe(int horizon, int origins)
 {
     private const int Week = 7;
     private const int Month = 28;
 
-    // A back-test sees two months that do not overlap, which tell too little of the variance of a third one, and of its
-    // worst cases most of all.
+    // A back-test covers only two non-overlapping months, which underestimates the variance and especially the tails.
     private const double Inner = 1.15;
     private const double Outer = 1.45;
 
-    // Days of sales that tell how much demand varies now.
+    // The number of recent days used to estimate demand variability.
     private const int SpreadDays = 56;
 
-    // A past is too short to hold the worst that can come: by it, stock may run out only a third as often as promised.
+    // A short history misses the worst cases, so the target stockout probability is divided by this factor.
     private const int Caution = 3;
 
-    // Days of sales that tell how much is sold after an order fell due.
+    // The number of days used to estimate demand after a reorder is triggered.
     private const int Year = 364;
 
-    // What is better than the mean by less than this on one product's past is not better on its future.
+    // A smaller back-test improvement over the mean does not carry over to the future.
     private const double Lead = 0.2;
 
-    /// <summary>The mean that all else is compared with.</summary>
+    /// <summary>The baseline that all other methods are compared with.</summary>
     public static RecentMean Mean { get; } = new(Week, 56, 112, 182) { OneUnusualIn = 8 };
 
-    /// <summary>Forecasts, and says what stock that needs.</summary>
-    /// <param name="product">Its whole days.</param>
-    /// <param name="learnt">What was learnt from all products; null without.</param>
+    /// <summary>Forecasts demand and computes the stock levels that it requires.</summary>
+    /// <param name="product">The product's history of complete days.</param>
+    /// <param name="learnt">The method trained on all products; null if there is none.</param>
     /// <param name="policy">How it is replenished, within the horizon.</param>
-    /// <param name="factors">What promotions and events do to the demand of each coming day; null: nothing.</param>
-    /// <param name="method">One of <see cref="DemandMethods.Names"/>; back-tests choose if it is null, or a learnt one
-    /// that is not given.</param>
-    /// <param name="today">What the first coming day has sold so far; null if nothing.</param>
+    /// <param name="factors">
+    /// The demand multiplier of promotions and events for each future day; null if there are none.
+    /// </param>
+    /// <param name="method">
+    /// One of <see cref="DemandMethods.Names"/>. Back-tests select the method if this is null or names an unavailable
+    /// trained method.
+    /// </param>
+    /// <param name="today">The sales so far on the first forecast day; null if there are none.</param>
     public DemandPlan Plan(
         DemandHistory product,
         IForecaster? learnt,
@@ -60,7 +63,7 @@ public sealed class DemandRecipe(int horizon, int origins)
 
         var selected = factors is null ? usual : usual with { Forecast = usual.Forecast.Times(factors) };
 
-        // An event that brings more demand brings as much more uncertainty.
+        // An event scales the uncertainty in proportion to the demand.
         (double Expected, double Deviation) Total(int days)
         {
             var (planned, before) = (selected.Forecast.Point.Take(days).Sum(), usual.Forecast.Point.Take(days).Sum());
@@ -77,7 +80,7 @@ public sealed class DemandRecipe(int horizon, int origins)
         };
     }
 
-    /// <summary>Last days of a series that its back-test forecasts.</summary>
+    /// <summary>The number of most recent days that the back-test forecasts.</summary>
     public int JudgedDays => horizon + origins - 1;
 
     private SelectedForecast Choose(DemandHistory product, IForecaster? learnt, string? name)
@@ -91,7 +94,7 @@ public sealed class DemandRecipe(int horizon, int origins)
             Lead);
     }
 
-    // Demand is counted in pieces and comes in bursts, so that a normal error says too little of the worst weeks.
+    // Demand is discrete and bursty, so a normal distribution underestimates the worst weeks.
     private static StockPolicy StockFor(
         SelectedForecast usual,
         (double Expected, double Deviation) total,
@@ -107,11 +110,11 @@ public sealed class DemandRecipe(int horizon, int origins)
         if (ordered > 0 && SoldAfterUnits.In(series.AsSpan(Math.Max(0, series.Length - Year)), policy.LeadTime)
             is { } after)
         {
-            // As much more than usual as it was, but no more than that where more is expected.
+            // Add the observed excess over usual demand, scaled down if less is expected but never up.
             var expected = ordered + (Math.Max(0, after.Mean - after.Usual) * Math.Min(1, ordered / after.Usual));
             var variance = after.Variance * Math.Min(1, expected / Math.Max(after.Mean, 1e-9));
 
-            // In whole units, as stock comes.
+            // Stock comes in whole units.
             var needed = Math.Round(NegativeBinomial.Quantile(expected, variance, level));
             safety = Math.Max(safety, needed - total.Expected);
         }
@@ -119,7 +122,8 @@ public sealed class DemandRecipe(int horizon, int origins)
         return StockPolicy.With(Math.Max(0, safety), selected.Forecast.Point, policy);
     }
 
-    // Days that were all alike make nothing certain: the fewer they are, the more the next ones vary as chance does.
+    // A short constant history is not evidence of certainty: the shorter it is, the closer the floor is to Poisson
+    // noise.
     private static double ChanceIn(double expected, int daysKnown) =>
         Math.Sqrt(Math.Max(0, 1 - ((double)daysKnown / SpreadDays)) * expected);
 
@@ -131,8 +135,8 @@ public sealed class DemandRecipe(int horizon, int origins)
             total.Expected, At(0.1, Inner), At(0.9, Inner), At(0.025, Outer), At(0.975, Outer));
     }
 
-    // The back-test may have seen calmer weeks than those of late, and the other way round: the greater counts. What a
-    // new product sells on average is itself only known from its few days.
+    // Uses the larger of the back-test error and the recent variability. For a new product, the uncertainty of its mean
+    // is added.
     private static double DeviationOf(SelectedForecast usual, double[] series, int days)
     {
         var ofLevel = series.Length is > 0 and < SpreadDays ? Math.Sqrt(1 + ((double)days / series.Length)) : 1;

@@ -1,10 +1,10 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>A series without the trend and the season that steps take out of it, and the way back.</summary>
+/// <summary>Differences a series to remove trend and seasonality, and reverses that for forecasts.</summary>
 /// <remarks>
-/// A seasonal step where the season explains most of what the trend leaves (Wang, Smith and Hyndman,
-/// "Characteristic-based clustering for time series data", 2006); then single ones, at most two, until the series keeps
-/// to a level by the test of Kwiatkowski, Phillips, Schmidt and Shin, "Testing the null hypothesis of stationarity
+/// Takes a seasonal difference if the season explains most of the detrended variance (Wang, Smith and Hyndman,
+/// "Characteristic-based clustering for time series data", 2006). Then takes up to two first differences until the
+/// series passes the test of Kwiatkowski, Phillips, Schmidt and Shin, "Testing the null hypothesis of stationarity
 /// against the alternative of a unit root", J. of Econometrics 1992.
 /// </remarks>
 internal sealed class Differences
@@ -13,14 +13,14 @@ internal sealed class Differences
     private const int MostSingle = 2;
     private const double StrongSeason = 0.64;
 
-    // At 5 %.
+    // The KPSS critical value at the 5% level.
     private const double UnitRoot = 0.463;
 
     private readonly List<(double[] Before, int Lag)> _steps = [];
 
-    /// <summary>Finds the steps that a series needs.</summary>
+    /// <summary>Finds and applies the differences that a series needs.</summary>
     /// <param name="series">At least one value.</param>
-    /// <param name="season">Periods of a season of which the series has more than two; 1 is none.</param>
+    /// <param name="season">The season length, or 1 for none. The series must cover more than two seasons.</param>
     public Differences(double[] series, int season)
     {
         Series = series;
@@ -35,24 +35,24 @@ internal sealed class Differences
         }
     }
 
-    /// <summary>What is left.</summary>
+    /// <summary>The differenced series.</summary>
     public double[] Series { get; private set; }
 
-    /// <summary>Steps that were taken.</summary>
+    /// <summary>The number of differences taken.</summary>
     public int Count => _steps.Count;
 
-    /// <summary>Steps over a number of periods.</summary>
+    /// <summary>Returns the differences at a lag.</summary>
     public static double[] Of(double[] series, int lag) =>
         [.. series.Skip(lag).Zip(series, (value, before) => value - before)];
 
-    /// <summary>Mean squared distance from the mean.</summary>
+    /// <summary>Returns the population variance.</summary>
     public static double Variance(double[] values)
     {
         var mean = values.Average();
         return values.Average(value => (value - mean) * (value - mean));
     }
 
-    /// <summary>Makes a forecast of what is left one of the series.</summary>
+    /// <summary>Converts a forecast of the differenced series to the original scale, in place.</summary>
     public void Restore(double[] forecast)
     {
         foreach (var (before, lag) in Enumerable.Reverse(_steps))
@@ -70,7 +70,7 @@ internal sealed class Differences
         Series = Of(Series, lag);
     }
 
-    // Share of what the trend leaves that the season explains.
+    // The share of the detrended variance that the season explains.
     private static double SeasonStrength(double[] series, int season)
     {
         var parts = SeasonalTrend.Of(series, season);

@@ -2,23 +2,24 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>How far the forecast errors of products go together.</summary>
+/// <summary>Estimates the correlation between the forecast errors of products.</summary>
 /// <remarks>
-/// A good week for the shop is one for most of its products, so a total errs by more than if each product erred by
-/// itself, and by less than if all did alike. Where a total lies between the two is learnt from the back-tests.
+/// Shop-wide effects move most products together, so the error of a total lies between those for independent and for
+/// perfectly correlated products. Its position is estimated from the back-tests.
 /// </remarks>
 public sealed class ErrorCorrelation
 {
-    // A back-test of a few months hasn't seen everything that moves the whole shop, such as the first Christmas. This
-    // share of a total is added for it, and the outer interval is widened; both were chosen on ten simulated shops.
+    // A back-test of a few months misses some shop-wide effects, such as the first Christmas. To allow for them, this
+    // share of the total is added as error and the outer interval is widened. Both values were tuned on ten simulated
+    // shops.
     private const double Unseen = 0.18;
     private const double Outer = 2;
 
     private readonly Dictionary<string, Group> _groups = new(StringComparer.Ordinal);
 
     /// <summary>Adds a product.</summary>
-    /// <param name="group">The total that it is in.</param>
-    /// <param name="errors">Errors of four weeks together, one an origin, the latest first.</param>
+    /// <param name="group">The group whose total includes the product.</param>
+    /// <param name="errors">The errors of the four-week total, one per origin, latest first.</param>
     public void Add(string group, double[] errors)
     {
         ArgumentNullException.ThrowIfNull(group);
@@ -31,7 +32,7 @@ public sealed class ErrorCorrelation
         sums.Add(errors);
     }
 
-    /// <summary>0: each errs by itself; 1: all alike. Null where no total has two products.</summary>
+    /// <summary>Returns the correlation, from 0 (independent) to 1; null if no group has two products.</summary>
     public double? Fit()
     {
         var (beyond, room) = (0.0, 0.0);
@@ -48,7 +49,7 @@ public sealed class ErrorCorrelation
     /// <summary>Standard deviation of a total.</summary>
     /// <param name="sum">Sum of the deviations of its products.</param>
     /// <param name="squares">Sum of their squares.</param>
-    /// <param name="correlation">What <see cref="Fit"/> said.</param>
+    /// <param name="correlation">The result of <see cref="Fit"/>.</param>
     public static double DeviationOf(double sum, double squares, double correlation) =>
         Math.Sqrt(squares + (correlation * Math.Max(0, (sum * sum) - squares)));
 
@@ -88,7 +89,9 @@ public sealed class ErrorCorrelation
             _squares += square;
         }
 
-        /// <summary>Variance of the total, as it would be if each erred by itself, and if all did alike.</summary>
+        /// <summary>
+        /// Returns the total's observed variance, and its variance under independence and under perfect correlation.
+        /// </summary>
         public (double Variance, double Apart, double Alike) Spread() =>
             (_together.Select(error => error * error).DefaultIfEmpty().Average(), _squares, _deviations * _deviations);
     }

@@ -1,14 +1,13 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Exponential smoothing that was fitted once and takes each new value as it comes.</summary>
+/// <summary>Exponential smoothing that is fitted once and then updated online.</summary>
 /// <remarks>
-/// A new value moves levels, trends and seasons, and how much each form counts, as if the same weights had been run
-/// over the longer series. Only the weights stay: fit again when the series has changed its ways. Not safe for
-/// concurrent use.
+/// Each new value updates the levels, trends, seasons and model weights. The smoothing parameters stay fixed, so refit
+/// when the series changes its behaviour. Not thread-safe.
 /// </remarks>
 public sealed class FittedSmoothing
 {
-    /// <summary>Fewer values cannot be fitted.</summary>
+    /// <summary>The minimum number of values for a fit.</summary>
     public const int ShortestSeries = 5;
 
     private readonly List<SmoothingModel> _models;
@@ -25,7 +24,7 @@ public sealed class FittedSmoothing
         return new FittedSmoothing([.. SmoothingModel.FitAll([.. history], season)]);
     }
 
-    /// <summary>Takes the next values of the series: a few operations each, however long the series is.</summary>
+    /// <summary>Updates the model with the next values, in constant time per value.</summary>
     /// <param name="values">Oldest first, finite.</param>
     public void Observe(params ReadOnlySpan<double> values)
     {
@@ -37,7 +36,7 @@ public sealed class FittedSmoothing
             }
         }
 
-        // Forms with a relative error end where they expect nothing; those with an error that is added never do.
+        // Multiplicative-error models are dropped once they predict zero or less; additive-error models never are.
         for (var at = _models.Count - 1; at >= 0; at--)
         {
             if (!_models[at].Observe(values))

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>A method that continues a series of evenly spaced, non-negative values (demand, price).</summary>
+/// <summary>A forecasting method for a series of evenly spaced, non-negative values such as demand or price.</summary>
 /// <remarks>
 /// Immutable and safe for concurrent use; deterministic. Degenerate series are defined for every method: an empty one
 /// continues with zeros, a constant one with its value, and no forecast is ever negative.

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>The known methods for demand that comes seldom.</summary>
+/// <summary>The forecasting methods for intermittent demand.</summary>
 public enum IntermittentMethod
 {
     /// <summary>The mean size of a sale over the mean time between sales (Croston 1972).</summary>
@@ -9,19 +9,25 @@ public enum IntermittentMethod
     /// <summary>Croston's without its bias (Syntetos and Boylan 2005).</summary>
     Sba,
 
-    /// <summary>The mean size of a sale times how likely one is; forgets what no longer sells (Teunter, Syntetos and
-    /// Babai 2011).</summary>
+    /// <summary>
+    /// The mean sale size times the probability of a sale, which decays for obsolete products (Teunter, Syntetos and
+    /// Babai 2011).
+    /// </summary>
     Tsb,
 
-    /// <summary>Smooths sums over so many periods as lie between two sales (Nikolopoulos and others 2011).</summary>
+    /// <summary>
+    /// Smooths the series aggregated over the mean interval between sales (Nikolopoulos and others 2011).
+    /// </summary>
     Adida,
 
-    /// <summary>The mean over all sums from one period to those of <see cref="Adida"/> (Petropoulos and Kourentzes
-    /// 2015).</summary>
+    /// <summary>
+    /// Averages over all aggregation levels from one period to that of <see cref="Adida"/> (Petropoulos and Kourentzes
+    /// 2015).
+    /// </summary>
     Imapa,
 }
 
-/// <summary>Expected demand of a product that sells seldom; the same for each coming period.</summary>
+/// <summary>Forecasts intermittent demand as a constant rate per period.</summary>
 /// <remarks>
 /// Sources: Croston, "Forecasting and stock control for intermittent demands", Operational Research Quarterly 1972;
 /// Syntetos and Boylan, "The accuracy of intermittent demand estimates", Int. J. of Forecasting 2005; Teunter, Syntetos
@@ -30,8 +36,8 @@ public enum IntermittentMethod
 /// J. of the Operational Research Society 2011; Petropoulos and Kourentzes, "Forecast combinations for intermittent
 /// demand", the same 2015. O(length) each.
 /// </remarks>
-/// <param name="method">Which one.</param>
-/// <param name="weight">Weight of the newest sale, in (0, 1]; the methods that sum find their own.</param>
+/// <param name="method">The method to use.</param>
+/// <param name="weight">The smoothing weight, in (0, 1]. The aggregating methods fit their own.</param>
 public sealed class IntermittentDemand(IntermittentMethod method, double weight = 0.1) : IForecaster
 {
     /// <inheritdoc/>
@@ -62,7 +68,7 @@ public sealed class IntermittentDemand(IntermittentMethod method, double weight 
         return forecast;
     }
 
-    // Starts with the first sale, which came after as many periods as there are up to it.
+    // Initialised from the first sale, with the periods up to it as the first interval.
     private double OfSales(ReadOnlySpan<double> history, int first)
     {
         var (size, interval, chance, since) = (history[first], first + 1.0, 1 / (first + 1.0), 0);
@@ -82,7 +88,7 @@ public sealed class IntermittentDemand(IntermittentMethod method, double weight 
         {
             IntermittentMethod.Tsb => size * chance,
 
-            // The bias is that of intervals that differ: there is none when something sells in every period.
+            // The bias comes from varying intervals, so there is none if every period has a sale.
             IntermittentMethod.Sba when interval > 1 => (1 - (weight / 2)) * size / interval,
             _ => size / interval,
         };
@@ -102,7 +108,7 @@ public sealed class IntermittentDemand(IntermittentMethod method, double weight 
         Span<double> sums = history.Length <= 512 ? stackalloc double[history.Length] : new double[history.Length];
         for (var periods = shortest; periods <= longest; periods++)
         {
-            // The newest sum is whole; what is left over at the start does not count.
+            // Buckets are aligned to the end of the series; the remainder at the start is dropped.
             var count = history.Length / periods;
             var whole = history[(history.Length - (count * periods))..];
             for (var at = 0; at < count; at++)

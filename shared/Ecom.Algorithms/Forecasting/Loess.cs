@@ -1,15 +1,15 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Smooths evenly spaced values by lines through those nearby, the nearest of which count most.</summary>
+/// <summary>Smooths evenly spaced values by locally weighted regression.</summary>
 /// <remarks>
 /// Source: Cleveland, "Robust locally weighted regression and smoothing scatterplots", J. of the American Statistical
 /// Association 1979; without the robust part.
 /// </remarks>
 internal static class Loess
 {
-    /// <summary>Every value smoothed.</summary>
+    /// <summary>Returns the smoothed series.</summary>
     /// <param name="values">At least one.</param>
-    /// <param name="window">Neighbours that count, odd.</param>
+    /// <param name="window">The window length, which must be odd.</param>
     /// <param name="degree">0: their mean; 1: a line.</param>
     public static double[] Smooth(ReadOnlySpan<double> values, int window, int degree)
     {
@@ -22,7 +22,7 @@ internal static class Loess
         return smooth;
     }
 
-    /// <summary>The smoothed value of one place, which may lie outside.</summary>
+    /// <summary>Returns the smoothed value at a position, which may be outside the series.</summary>
     public static double At(ReadOnlySpan<double> values, int place, int window, int degree)
     {
         var from = Math.Clamp(place - (window / 2), 0, Math.Max(0, values.Length - window));

@@ -9,8 +9,8 @@ public sealed record SelectedForecast(
 
 /// <summary>Picks the method for one series by how well each would have forecast its past.</summary>
 /// <remarks>
-/// The least root mean squared error wins: absolute errors would pick "always zero" for products that seldom sell. Of
-/// equal ones, and when the series is too short for a back-test, the first wins: put the baseline first.
+/// The lowest RMSE wins, because absolute error would favour always predicting zero for slow sellers. The first method
+/// wins ties and is used if the series is too short to back-test, so put the baseline first.
 /// </remarks>
 public static class MethodSelection
 {
@@ -18,7 +18,7 @@ public static class MethodSelection
     /// <param name="methods">At least one, the baseline first.</param>
     /// <param name="series">Oldest first, finite; any length.</param>
     /// <param name="options">Origins and horizon; the forecast has the same horizon.</param>
-    /// <param name="lead">Share by which another method must be better than the first; less may be chance.</param>
+    /// <param name="lead">The relative improvement over the first method that another one needs to be selected.</param>
     /// <exception cref="ArgumentException">No methods, or a value that is not finite.</exception>
     public static SelectedForecast Choose(
         IReadOnlyList<IForecaster> methods, ReadOnlySpan<double> series, BacktestOptions options, double lead = 0)

@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>What a product is like.</summary>
+/// <summary>The attributes used to find similar products.</summary>
 /// <param name="Category">Its category; null if unknown.</param>
 /// <param name="Price">Its list price, in the unit of all others; null if unknown.</param>
 public sealed record ProductKind(string? Category, double? Price)
@@ -11,11 +11,11 @@ public sealed record ProductKind(string? Category, double? Price)
     public static ProductKind Unknown { get; } = new(null, null);
 }
 
-/// <summary>Takes in how products began, and forecasts those that are too new to have a past of their own.</summary>
+/// <summary>Forecasts products with too little history from the launches of similar products.</summary>
 /// <remarks>
-/// Expected is the mean of the product's own days and of two weeks as its likes had them in their first seven weeks.
-/// The day of the first sale counts for neither: on it every product sold, or it would not have been the first. The
-/// steadier its own days are, the less its likes count: a product that sells three each day will sell three.
+/// The forecast is the mean of the product's own days and a two-week prior at the rate of similar products in their
+/// first seven weeks. The day of the first sale is excluded from both, because it always has a sale. The steadier the
+/// product's own sales are, the less the prior counts.
 /// </remarks>
 public sealed class NewProducts
 {
@@ -28,8 +28,8 @@ public sealed class NewProducts
     private readonly List<Beginning> _all = [];
     private int _longest;
 
-    /// <summary>Takes in one product.</summary>
-    /// <param name="kind">What it is like.</param>
+    /// <summary>Adds a product's history.</summary>
+    /// <param name="kind">The product's category and price.</param>
     /// <param name="units">Units of each day since its first sale, or since the first day that is known.</param>
     public void Add(ProductKind kind, ReadOnlySpan<double> units)
     {
@@ -42,15 +42,17 @@ public sealed class NewProducts
         }
     }
 
-    /// <summary>The method for new products of a kind. Even one that never sold is expected to.</summary>
-    /// <returns>Null if too few products were seen to begin.</returns>
+    /// <summary>
+    /// Returns the forecaster for new products of a kind. It predicts sales even for products that have never sold.
+    /// </summary>
+    /// <returns>Null if too few launches were observed.</returns>
     public IForecaster? For(ProductKind kind)
     {
         ArgumentNullException.ThrowIfNull(kind);
         bool IsOfCategory(Beginning one) => one.Kind.Category == kind.Category;
         bool CostsAsMuch(Beginning one) => one.Kind.Price / kind.Price is >= 0.5 and <= 2;
 
-        // Whatever sold from the first days on may have begun long before.
+        // Products that sold from the start of the data may have launched much earlier.
         Beginning[] seen = [.. _all.Where(one => one.Age <= _longest - FewestDays)];
         Func<Beginning, bool>[] likes =
             [one => IsOfCategory(one) && CostsAsMuch(one), IsOfCategory, CostsAsMuch, _ => true];
@@ -58,10 +60,10 @@ public sealed class NewProducts
             is { } alike ? new OneKind(alike.Sum(one => one.Units) / alike.Sum(one => one.Days)) : null;
     }
 
-    /// <param name="Kind">What the product is like.</param>
+    /// <param name="Kind">The product's category and price.</param>
     /// <param name="Age">Days since its first sale.</param>
-    /// <param name="Days">Days that count.</param>
-    /// <param name="Units">What they brought.</param>
+    /// <param name="Days">The number of launch days used.</param>
+    /// <param name="Units">The units sold on those days.</param>
     private sealed record Beginning(ProductKind Kind, int Age, int Days, double Units);
 
     private sealed class OneKind(double usual) : IForecaster
@@ -78,7 +80,7 @@ public sealed class NewProducts
             return forecast;
         }
 
-        // How much days vary, against counts that only chance tells apart; at most 1.
+        // The variance relative to that of a Poisson distribution, capped at 1.
         private static double ChanceIn(ReadOnlySpan<double> own)
         {
             if (own.Length < FewestOwnDays || TensorPrimitives.Average(own) is not (> 0 and var mean))

@@ -2,7 +2,7 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Theta whose weight of the trend is fitted, and whose trend follows the series.</summary>
+/// <summary>The Theta method with a fitted trend weight and a dynamically updated trend.</summary>
 /// <remarks>
 /// Source: Fiorucci, Pellegrini, Louzada, Petropoulos and Koehler, "Models for optimising the theta method and their
 /// relationship to state space models", Int. J. of Forecasting 2016: the dynamic optimised theta model. The season is
@@ -35,7 +35,7 @@ public sealed class OptimisedTheta(int season) : IForecaster
             return new double[horizon];
         }
 
-        // Weight of the newest value, theta, and first level: each from a number without limits.
+        // Alpha, theta and the initial level, each mapped from an unconstrained parameter.
         double[] best = [0, 0, 0];
         NelderMead.Minimise(
             at => Run(series, AlphaOf(at[0]), ThetaOf(at[1]), series[0] + (at[2] * scale), []) / scale / scale,
@@ -58,13 +58,13 @@ public sealed class OptimisedTheta(int season) : IForecaster
 
     private static double ThetaOf(double free) => 1 + Math.Exp(Math.Min(free, 20));
 
-    // The squared error over the series; goes on with its own forecasts beyond its end.
+    // Returns the squared error over the series, and forecasts recursively beyond its end.
     private static double Run(double[] series, double alpha, double theta, double level, double[] forecast)
     {
         var (mean, intercept, slope, error, rest) = (0.0, 0.0, 0.0, 0.0, 1.0);
         for (var t = 1; t <= series.Length + forecast.Length; t++)
         {
-            // Of a line through the values so far, what the level does not follow.
+            // Adds the part of the linear trend so far that the level does not capture.
             var next = rest * (1 - alpha);
             var expected = t == 1 ? level
                 : level + ((1 - (1 / theta)) * ((rest * intercept) + ((1 - next) / alpha * slope)));

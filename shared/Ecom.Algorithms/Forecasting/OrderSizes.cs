@@ -1,10 +1,10 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Learns from all products how far the units per order of one of them can be trusted.</summary>
+/// <summary>Estimates how strongly a product's units per order should be shrunk towards the shop's mean.</summary>
 /// <remarks>
-/// Empirical Bayes (Gelman and Hill 2007, chapter 12). A product's odd and even days are two samples of its size of
-/// order: what they share is real, and the rest is chance. Where customers take one or two of anything, all products
-/// get the shop's size; where screws go by the hundred and drills by the piece, each keeps its own.
+/// Empirical Bayes (Gelman and Hill 2007, chapter 12). A product's odd and even days give two samples of its order
+/// size; their covariance is signal and the rest is noise. If order sizes are similar across products, all get the
+/// shop's size. If they differ widely, each keeps its own.
 /// </remarks>
 public sealed class OrderSizes
 {
@@ -14,7 +14,7 @@ public sealed class OrderSizes
 
     private readonly List<(double Even, double Odd, double Chance)> _products = [];
 
-    /// <summary>Takes in the last half year of one product: sizes drift.</summary>
+    /// <summary>Adds the last half year of a product, because order sizes drift.</summary>
     public void Add(DemandHistory product)
     {
         ArgumentNullException.ThrowIfNull(product);
@@ -33,7 +33,7 @@ public sealed class OrderSizes
         }
     }
 
-    /// <summary>What the products have in common; null if too few of them have sold.</summary>
+    /// <summary>Returns the shop-level prior; null if too few products have sales.</summary>
     public ShopOrderSize? Fit()
     {
         if (_products.Count < FewestProducts)
@@ -50,11 +50,11 @@ public sealed class OrderSizes
 
 /// <summary>The usual units per order in a shop.</summary>
 /// <param name="Units">Units per order.</param>
-/// <param name="Weight">A product's own size counts as much as this one when it has had so many orders.</param>
+/// <param name="Weight">The strength of the prior, as an equivalent number of orders.</param>
 public sealed record ShopOrderSize(double Units, double Weight)
 {
-    /// <summary>A product's own size, drawn towards the shop's.</summary>
+    /// <summary>Shrinks a product's order size towards the shop's.</summary>
     /// <param name="own">Its units per order, above 0.</param>
-    /// <param name="orders">Orders that this is known from, above 0.</param>
+    /// <param name="orders">The number of orders that it is based on, above 0.</param>
     public double Pool(double own, double orders) => own * Math.Pow(Units / own, Weight / (Weight + orders));
 }

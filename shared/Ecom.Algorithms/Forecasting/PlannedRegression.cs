@@ -3,8 +3,8 @@ using System.Numerics.Tensors;
 namespace Ecom.Algorithms.Forecasting;
 
 /// <summary>
-/// Forecasts a series that responds to plans, such as prices, around a level that drifts. It starts with the response
-/// that all series have in common and learns the series' own with every period.
+/// Forecasts a series from planned regressors, such as prices, around a drifting level. It starts from effects shared
+/// by all series and learns the series' own effects online.
 /// </summary>
 /// <remarks>
 /// The dynamic linear model of West and Harrison, "Bayesian forecasting and dynamic models", 1997, chapters 4 and 9, a
@@ -17,7 +17,7 @@ public sealed class PlannedRegression
     private const double EffectDrift = 0.002;
     private const double MostDeviations = 2;
 
-    // Noise assumed at the start, as if that many periods had been seen, and the number of periods remembered.
+    // The prior noise variance, its weight in periods, and the maximum number of periods remembered.
     private const double UsualNoise = 0.15;
     private const double FewPeriods = 5;
     private const double ManyPeriods = 50;

@@ -3,30 +3,34 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Intervals from how wrong the method was before: no distribution is assumed.</summary>
+/// <summary>Computes distribution-free prediction intervals from a method's past errors.</summary>
 /// <remarks>
-/// <para>Source: normalised conformal prediction (Papadopoulos, Gammerman and Vovk, 2008) on the errors of a
-/// rolling-origin back-test.</para>
-/// <para>Errors grow as a power of the distance, which is fitted. Divided by that, those of all distances are one pool.
-/// Margins follow the level: a product that sells twice as much as in the back-test errs by more.</para>
+/// <para>
+/// Source: normalised conformal prediction (Papadopoulos, Gammerman and Vovk, 2008) on the errors of a rolling-origin
+/// back-test.
+/// </para>
+/// <para>
+/// Errors are modelled as growing with a fitted power of the horizon, then normalised and pooled across horizons.
+/// Margins scale with the level, so they widen for a product that sells more than it did in the back-test.
+/// </para>
 /// </remarks>
 public static class PredictionIntervals
 {
     private const double Inner = 0.80;
     private const double Outer = 0.95;
 
-    // A lower end that is cut at zero misses no period without demand, so the more of those, the lower the rank. The
-    // largest errors are seldom in a short past, so the outer rank is a little higher.
+    // A lower bound clipped at zero covers every period without demand, so the quantile is lowered as those become more
+    // frequent. A short history rarely contains the largest errors, so the outer quantile is slightly higher.
     private const double InnerWithZeros = 0.77;
     private const double OuterRank = 0.96;
 
-    // Neighbouring origins share most of their periods. Margins of ten or fewer are widened by so much, those of twice
-    // as many by a quarter of it.
+    // Adjacent origins overlap. With ten or fewer origins, margins are widened by these fractions; with twenty, by a
+    // quarter of them.
     private const double FewOrigins = 10;
     private const double InnerWidening = 0.1;
     private const double OuterWidening = 0.35;
 
-    // With few origins, errors are taken to grow as in a random walk. A small power is chance.
+    // With few origins, errors are assumed to grow as in a random walk. A small power is treated as noise.
     private const double UsualPower = 0.5;
     private const double WeightOfUsualPower = 20;
     private const double LeastPower = 0.15;
@@ -62,8 +66,8 @@ public static class PredictionIntervals
 
     /// <summary>Half widths of the 80 % and the 95 % intervals, never shrinking with distance.</summary>
     /// <param name="errors">One row per origin, at least one.</param>
-    /// <param name="history">The series, up to the last period that the errors tell of.</param>
-    /// <param name="change">Today's forecast over those of the back-test.</param>
+    /// <param name="history">The series, up to the last period that the errors cover.</param>
+    /// <param name="change">The ratio of the current forecast to the back-test forecasts.</param>
     internal static (double[] Inner, double[] Outer) Margins(
         double[][] errors, ReadOnlySpan<double> history, double change = 1)
     {
@@ -86,7 +90,7 @@ public static class PredictionIntervals
         return ([.. growth.Select(step => step * inner)], [.. growth.Select(step => step * outer)]);
     }
 
-    // Usual error at each distance over that of the first: a line through the logarithms.
+    // The typical error at each horizon relative to the first, from a log-log regression.
     private static double[] GrowthOf(double[][] errors)
     {
         double[] distances = [.. errors[0].Select((_, step) => Math.Log(step + 1))];

@@ -2,22 +2,22 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Continues with the mean of the last periods, in the shape of the season: the baseline for demand.</summary>
+/// <summary>The demand baseline: the mean of recent periods, with a seasonal profile.</summary>
 /// <remarks>
-/// Several windows are averaged, since a short one is soon right after a change and a long one is steadier. A history
-/// that is shorter than a window is taken whole. The shape is that of the longest window, the nearer to none the fewer
-/// seasons it holds, and changes no total of a season.
+/// Several windows are averaged, because a short one adapts quickly and a long one is more stable. A shorter history is
+/// used in full. The profile comes from the longest window, is shrunk towards flat when there are few seasons, and
+/// preserves each season's total.
 /// </remarks>
 /// <param name="season">Periods of a season, at least 1 (1: none).</param>
 /// <param name="windows">Periods of each window, at least 1, the longest last.</param>
 public sealed class RecentMean(int season, params int[] windows) : IForecaster
 {
-    // Seasons without any shape that are added to those seen.
+    // The number of flat pseudo-seasons added to the observed ones.
     private const int Flat = 4;
 
     /// <summary>
-    /// Of so many seasons the largest counts as the next largest: a week like no other tells little of the next ones.
-    /// 0, the default: each counts as it was.
+    /// Winsorises the largest one in this many seasons, because an exceptional week does not predict the next. The
+    /// default, 0, disables it.
     /// </summary>
     public int OneUnusualIn { get; init; }
 
@@ -27,9 +27,9 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
     /// <inheritdoc/>
     public double[] Forecast(ReadOnlySpan<double> history, int horizon) => InShape(Level(history), history, horizon);
 
-    /// <summary>Spreads a level over the coming periods in the shape of the season.</summary>
-    /// <param name="mean">Expected value of a period, whatever its place in the season.</param>
-    /// <param name="history">Oldest first; tells the shape.</param>
+    /// <summary>Distributes a level over the coming periods according to the seasonal profile.</summary>
+    /// <param name="mean">The deseasonalised expected value per period.</param>
+    /// <param name="history">The series, oldest first, from which the profile is estimated.</param>
     /// <param name="horizon">Periods ahead.</param>
     public double[] InShape(double mean, ReadOnlySpan<double> history, int horizon)
     {
@@ -48,7 +48,7 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
         return forecast;
     }
 
-    /// <summary>Expected value of a coming period, whatever its place in the season.</summary>
+    /// <summary>Returns the deseasonalised expected value per period.</summary>
     public double Level(ReadOnlySpan<double> history)
     {
         var mean = 0.0;
@@ -61,7 +61,7 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
         return mean;
     }
 
-    // The mean, or that of whole seasons with the largest ones cut.
+    // The mean, or the winsorised mean of complete seasons.
     private double LevelOf(ReadOnlySpan<double> recent)
     {
         var cut = OneUnusualIn > 0 ? recent.Length / season / OneUnusualIn : 0;
@@ -81,7 +81,7 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
         return MeanOf(totals) / season;
     }
 
-    // Factors whose mean is 1, the first for the period after the history. Only whole seasons are looked at.
+    // Factors with mean 1, starting at the period after the history. Only complete seasons are used.
     private double[] ShapeOf(ReadOnlySpan<double> recent)
     {
         var shape = new double[season];

@@ -1,19 +1,21 @@
 namespace Ecom.Algorithms.Forecasting;
 
 /// <summary>
-/// Exponential smoothing on one series, fitted before the first origin of its back-test and then given each further
-/// value: one fit serves all origins and the forecast.
+/// Exponential smoothing that is fitted before the first back-test origin and then updated online, so one fit serves
+/// all origins and the forecast.
 /// </summary>
 internal sealed class RunningSmoothing : IForecaster
 {
     private readonly int _first;
     private readonly double[][] _forecasts;
 
-    /// <param name="series">The series; only its beginnings from the first origin on may be asked for.</param>
+    /// <param name="series">
+    /// The series. Forecasts can be requested only for its prefixes from the first origin on.
+    /// </param>
     /// <param name="first">Values before the first origin, at least <see cref="FittedSmoothing.ShortestSeries"/>.
     /// </param>
     /// <param name="season">Periods of a season.</param>
-    /// <param name="horizon">Most periods ahead.</param>
+    /// <param name="horizon">The maximum number of periods ahead.</param>
     public RunningSmoothing(double[] series, int first, int season, int horizon)
     {
         var fitted = FittedSmoothing.Fit(series.AsSpan(0, first), season);

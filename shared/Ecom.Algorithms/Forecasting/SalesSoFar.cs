@@ -2,10 +2,10 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>What a product has sold on the first day of its forecast, which is not over.</summary>
+/// <summary>A product's sales so far on the first, incomplete day of its forecast.</summary>
 /// <remarks>
-/// The day can only sell more, so few sales say nothing yet. What already lies beyond the whole day's forecast by more
-/// than chance raises the level as one day among those of eight weeks would.
+/// Low sales are uninformative until the day is over. Sales that already exceed the full day's forecast by more than
+/// noise raise the level, weighted as one day in eight weeks.
 /// </remarks>
 /// <param name="Units">Units so far.</param>
 /// <param name="Orders">Orders so far.</param>
@@ -13,16 +13,16 @@ public sealed record SalesSoFar(double Units, double Orders)
 {
     private const int Memory = 56;
 
-    // Standard deviations of a day whose orders come by chance.
+    // The noise threshold, in standard deviations of a day with Poisson orders.
     private const double Chance = 2;
 
-    // The day counts with at most so many times the usual units per order.
+    // The day's units per order are capped at this multiple of the usual size.
     private const double LargestSize = 3;
 
-    /// <summary>The forecast in the light of these sales; null if they do not change it.</summary>
+    /// <summary>Returns the forecast adjusted for these sales; null if it is unchanged.</summary>
     /// <param name="point">Expected units of this day and the next ones, without promotions and events.</param>
-    /// <param name="product">The whole days before.</param>
-    /// <param name="factor">What promotions and events do to this day.</param>
+    /// <param name="product">The history of complete days.</param>
+    /// <param name="factor">The demand multiplier of promotions and events on this day.</param>
     internal double[]? Raise(double[] point, DemandHistory product, double factor)
     {
         var first = Math.Max(0, product.Units.Length - FadingMemory.Days);

@@ -1,18 +1,22 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>A series taken apart: one part for each of its seasons, and the rest, which is trend and chance.</summary>
+/// <summary>A decomposition of a series into seasonal components, trend and noise.</summary>
 /// <remarks>
 /// Sources: Cleveland, Cleveland, McRae and Terpenning, "STL: a seasonal-trend decomposition procedure based on loess",
 /// J. of Official Statistics 1990; for several seasons Bandara, Hyndman and Bergmeir, "MSTL: a seasonal-trend
 /// decomposition algorithm for time series with multiple seasonal patterns", 2021. O(length · season).
 /// </remarks>
-/// <param name="Seasons">The shortest first; without those that the series does not hold more than twice.</param>
-/// <param name="Trend">Smooth; with the parts of the seasons and with chance it makes up the series.</param>
+/// <param name="Seasons">
+/// The components, shortest first. Seasons that the series does not cover more than twice are omitted.
+/// </param>
+/// <param name="Trend">
+/// The smooth trend. Together with the seasonal components and noise, it sums to the series.
+/// </param>
 internal sealed record SeasonalTrend(IReadOnlyList<SeasonalPart> Seasons, double[] Trend)
 {
     private const int Rounds = 2;
 
-    /// <summary>Takes a series apart.</summary>
+    /// <summary>Decomposes a series.</summary>
     /// <param name="series">Finite, at least one value.</param>
     /// <param name="seasons">Periods of each season, in any order; 1 is none.</param>
     public static SeasonalTrend Of(ReadOnlySpan<double> series, params ReadOnlySpan<int> seasons)
@@ -33,7 +37,7 @@ internal sealed record SeasonalTrend(IReadOnlyList<SeasonalPart> Seasons, double
         {
             foreach (var (at, part) in parts.Index())
             {
-                // Each season is looked for in what the others leave. Long ones change less from one to the next.
+                // Each season is fitted to the residual of the others. Longer seasons change less between cycles.
                 Add(rest, part.Values, 1);
                 Split(rest, part, 11 + (4 * at), trend);
                 Add(rest, part.Values, -1);
@@ -50,7 +54,7 @@ internal sealed record SeasonalTrend(IReadOnlyList<SeasonalPart> Seasons, double
         Array.Clear(trend);
         for (var round = 0; round < Rounds; round++)
         {
-            // Each position of the season by itself, one season longer at both ends.
+            // Smooth each cycle-subseries, extended by one season at both ends.
             var cycle = new double[length + (2 * season)];
             for (var phase = 0; phase < season; phase++)
             {
@@ -66,7 +70,7 @@ internal sealed record SeasonalTrend(IReadOnlyList<SeasonalPart> Seasons, double
                 }
             }
 
-            // What is left of the trend in them.
+            // The low-pass filter extracts the trend that remains in the cycles.
             var low = Loess.Smooth(Means(Means(Means(cycle, season), season), 3), Odd(season), 1);
             for (var t = 0; t < length; t++)
             {
@@ -105,12 +109,12 @@ internal sealed record SeasonalTrend(IReadOnlyList<SeasonalPart> Seasons, double
     private static int Odd(int count) => count | 1;
 }
 
-/// <summary>What a season adds to each value of a series.</summary>
-/// <param name="Season">Its periods.</param>
-/// <param name="Values">One a value.</param>
+/// <summary>One additive seasonal component of a series.</summary>
+/// <param name="Season">The season length.</param>
+/// <param name="Values">One value per period of the series.</param>
 internal sealed record SeasonalPart(int Season, double[] Values)
 {
-    /// <summary>Goes on as in the last season.</summary>
+    /// <summary>Extrapolates by repeating the last season.</summary>
     /// <param name="step">Periods after the first one that follows the series.</param>
     public double Ahead(int step) => Values[Values.Length - Season + (step % Season)];
 }

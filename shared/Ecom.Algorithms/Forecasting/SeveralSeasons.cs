@@ -2,13 +2,14 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Several seasons at once, such as the day and the week of hourly data, or the week and the year.</summary>
+/// <summary>Forecasts a series with multiple seasons, such as daily and weekly, or weekly and yearly.</summary>
 /// <remarks>
-/// Each season is taken out (<see cref="SeasonalTrend"/>, which names the source) and goes on as it was last; the rest
-/// is smoothed by <see cref="AutomaticSmoothing"/>. Seasons are added, never factors.
+/// Each additive season is removed (see <see cref="SeasonalTrend"/> for the source) and extrapolated by repeating its
+/// last cycle. The remainder is forecast by <see cref="AutomaticSmoothing"/>.
 /// </remarks>
-/// <param name="seasons">Periods of each, at least 1, in any order; one that the history does not hold more than twice
-/// does not count.</param>
+/// <param name="seasons">
+/// The season lengths, at least 1, in any order. Seasons that the history does not cover more than twice are ignored.
+/// </param>
 public sealed class SeveralSeasons(params int[] seasons) : IForecaster
 {
     /// <inheritdoc/>

@@ -6,19 +6,19 @@ namespace Ecom.Algorithms.Forecasting;
 /// Forecasts a product as its share of the shop's order lines × the shop's lines a day × its usual units per order.
 /// </summary>
 /// <remarks>
-/// Each of the three is known better than their product. A share can look back for months, since busy and quiet weeks
-/// don't move it. The shop's lines are many, so that a few weeks tell their level. And a bulk order counts as one
+/// Each factor can be estimated better than their product. The share can use months of data, because busy and quiet
+/// weeks do not affect it. The shop has many lines, so a few weeks determine their level. A bulk order counts as one
 /// order.
 /// </remarks>
 /// <param name="product">The product. A forecast from an earlier day uses nothing that came later.</param>
 /// <param name="sizes">Units per order in the whole shop.</param>
-/// <param name="memory">How far the share looks back.</param>
+/// <param name="memory">The decay used for the share.</param>
 public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, FadingMemory memory) : IForecaster
 {
-    // A day counts with at most so many times the usual units per order.
+    // A day's units per order are capped at this multiple of the usual size.
     private const double LargestSize = 3;
 
-    // A day of the shop counts with at most so many times the lines that three in four of its days stay below.
+    // The shop's daily lines are capped at this multiple of their 75th percentile.
     private const double BusiestDay = 1.5;
 
     private const int FewDays = 14;
@@ -39,7 +39,7 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Fading
 
     /// <summary>The product's share of the shop's order lines.</summary>
     /// <param name="days">Days of the history that are known.</param>
-    /// <param name="within">How far it looks back.</param>
+    /// <param name="within">The decay to apply.</param>
     public double ShareOn(int days, FadingMemory within)
     {
         ArgumentNullException.ThrowIfNull(within);
@@ -65,7 +65,7 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Fading
             : 0;
     }
 
-    // Days without any order are counted apart, so that a week of holidays doesn't halve the forecast.
+    // Days without orders are handled separately, so that a week's closure does not halve the forecast.
     private double LinesOn(int days)
     {
         var shop = Last(product.Shop, days);
@@ -84,7 +84,7 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Fading
                 * (1 - ((double)shop.Count(0) / shop.Length));
     }
 
-    // Sorts the days.
+    // Sorts its argument in place.
     private static double UsualOf(Span<double> lines)
     {
         lines.Sort();

@@ -3,14 +3,12 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>
-/// Demand of products that sell seldom, as a distribution: most periods bring nothing, some a few pieces.
-/// </summary>
+/// <summary>Models the demand distribution of slow sellers, for which most periods have no sales.</summary>
 /// <remarks>
-/// The mean of three means (smoothed, of the last 12 and of the last 24 periods), carried on as all products together
-/// rose or fell; counts as in a negative binomial distribution (Snyder, Ord and Beaumont, "Forecasting the intermittent
-/// demand for slow-moving inventories", Int. J. of Forecasting 2012). A single forecast says little of such products:
-/// always zero has the least absolute error.
+/// Averages a smoothed mean and the means of the last 12 and 24 periods, scaled by the growth of all products. Counts
+/// are negative binomial (Snyder, Ord and Beaumont, "Forecasting the intermittent demand for slow-moving inventories",
+/// Int. J. of Forecasting 2012). A point forecast is of little use here, because always predicting zero minimises the
+/// absolute error.
 /// </remarks>
 public sealed class SlowDemand
 {
@@ -23,9 +21,9 @@ public sealed class SlowDemand
 
     private SlowDemand(double growth) => _growth = growth;
 
-    /// <summary>Learns how all products together went on from where such a forecast would have left them.</summary>
+    /// <summary>Estimates the growth factor from the ratio of actual to forecast sales across all products.</summary>
     /// <param name="series">Units a period, oldest first.</param>
-    /// <param name="horizon">Last periods that are looked at, at least 1.</param>
+    /// <param name="horizon">The number of most recent periods to compare, at least 1.</param>
     public static SlowDemand Learn(IEnumerable<double[]> series, int horizon)
     {
         ArgumentNullException.ThrowIfNull(series);
@@ -43,7 +41,7 @@ public sealed class SlowDemand
     /// <summary>Expected units of a coming period.</summary>
     public double Expected(ReadOnlySpan<double> history) => _growth * MeanOf(history);
 
-    /// <summary>Units that some coming periods together exceed with a probability of at most 1 − level.</summary>
+    /// <summary>Returns a quantile of the total demand over the coming periods.</summary>
     /// <param name="history">Oldest first, at least one period.</param>
     /// <param name="level">In (0, 1).</param>
     /// <param name="periods">Periods together, at least 1.</param>
@@ -52,7 +50,7 @@ public sealed class SlowDemand
         var mean = periods * Expected(history);
         var deviation = TensorPrimitives.StdDev(Last(history, Before));
 
-        // Never less than of single pieces that come by chance.
+        // The variance is at least that of a Poisson distribution.
         return NegativeBinomial.Quantile(mean, Math.Max(periods * deviation * deviation, 1.0001 * mean), level);
     }
 

@@ -1,8 +1,8 @@
 namespace Ecom.Algorithms.Forecasting;
 
 /// <summary>
-/// What <see cref="SlowDemand"/> expects of a daily series. Its periods are weeks: two dozen days tell too little of a
-/// product that sells seldom.
+/// Applies <see cref="SlowDemand"/> to a daily series aggregated by week, because 24 days are too few for a slow
+/// seller.
 /// </summary>
 internal sealed class SlowDemandByWeek : IForecaster
 {
@@ -14,7 +14,7 @@ internal sealed class SlowDemandByWeek : IForecaster
 
     public double[] Forecast(ReadOnlySpan<double> history, int horizon)
     {
-        // The newest week is whole; what is left over at the start does not count.
+        // Weeks are aligned to the end of the series; the remainder at the start is dropped.
         var weeks = new double[history.Length / Week];
         var whole = history[(history.Length % Week)..];
         for (var day = 0; day < whole.Length; day++)

@@ -31,7 +31,7 @@ internal sealed class SmoothingModel
         var early = Math.Min(series.Length, Math.Max(10, 2 * season));
         _start = LineThrough((pattern?.Remove(series) ?? series).AsSpan(0, early));
 
-        // Weight of the level, level; then what else there is.
+        // Alpha and the initial level, followed by the trend and season parameters.
         var free = 2 + (trend == Component.None ? 0 : 2) + (trend == Component.Other ? 1 : 0)
             + (seasonal == Component.None ? 0 : 1);
         var best = new double[free];
@@ -54,7 +54,7 @@ internal sealed class SmoothingModel
         _parameters = free + Math.Max(0, firstSeason.Length - 1) + 1;
     }
 
-    /// <summary>Akaike's criterion for short series: the least is the best.</summary>
+    /// <summary>The corrected Akaike criterion (AICc); lower is better.</summary>
     public double Criterion => _parameters + 1 >= _state.Count ? double.PositiveInfinity
         : Deviance(_state) + (2.0 * _parameters * _state.Count / (_state.Count - _parameters - 1));
 
@@ -88,13 +88,15 @@ internal sealed class SmoothingModel
         }
     }
 
-    /// <summary>Takes the next values, or tells that this form cannot go on.</summary>
-    /// <remarks>Nor can one that failed to follow the fitted series: it would be judged by the new values alone.
+    /// <summary>Updates the model with the next values. Returns false if it cannot continue.</summary>
+    /// <remarks>
+    /// A model that failed on the training series cannot continue either, because it would be evaluated on the new
+    /// values alone.
     /// </remarks>
     public bool Observe(ReadOnlySpan<double> values) => _state.Count > 0 && Follow(values, _weights, ref _state);
 
-    /// <summary>Continues the series.</summary>
-    /// <param name="weight">Of this form among others.</param>
+    /// <summary>Adds this model's weighted forecast to a sum.</summary>
+    /// <param name="weight">This model's weight in the combination.</param>
     /// <param name="sum">To which the weighted forecast is added; one entry per period ahead.</param>
     public void AddForecast(double weight, Span<double> sum)
     {
@@ -124,8 +126,8 @@ internal sealed class SmoothingModel
         return (new Weights(alpha, beta, gamma, damping), new State(level, slope, 0, 0, 0));
     }
 
-    // The same recursion serves errors that are added and those that are factors; false where the latter expect
-    // nothing.
+    // One recursion serves additive and multiplicative errors. Returns false if the latter meet a non-positive
+    // forecast.
     private bool Follow(ReadOnlySpan<double> values, Weights weights, ref State state)
     {
         var (level, slope, squares, logs, count) = state;
@@ -198,21 +200,21 @@ internal sealed class SmoothingModel
         return (mean - (slope * (centre + 1)), slope);
     }
 
-    /// <param name="Alpha">Of the newest value in the level.</param>
-    /// <param name="Beta">In the trend.</param>
-    /// <param name="Gamma">In the season.</param>
-    /// <param name="Damping">What is left of the trend a period later.</param>
+    /// <param name="Alpha">The smoothing weight of the level.</param>
+    /// <param name="Beta">The smoothing weight of the trend.</param>
+    /// <param name="Gamma">The smoothing weight of the season.</param>
+    /// <param name="Damping">The trend's damping factor per period.</param>
     private readonly record struct Weights(double Alpha, double Beta, double Gamma, double Damping);
 
     /// <param name="Level">After the last value, without the season.</param>
     /// <param name="Slope">Trend of a period.</param>
     /// <param name="Squares">Sum of the squared errors.</param>
-    /// <param name="Logs">Sum of the logarithms of what was expected, where errors are factors.</param>
+    /// <param name="Logs">The sum of the log forecasts, for multiplicative errors.</param>
     /// <param name="Count">Values so far.</param>
     private readonly record struct State(double Level, double Slope, double Squares, double Logs, int Count);
 }
 
-/// <summary>How a part of a series acts on the rest.</summary>
+/// <summary>How a trend or seasonal component enters a model.</summary>
 internal enum Component
 {
     /// <summary>There is none.</summary>
@@ -221,6 +223,6 @@ internal enum Component
     /// <summary>It is added.</summary>
     Additive,
 
-    /// <summary>It is a factor; of a trend: it is added and fades.</summary>
+    /// <summary>Multiplicative for a season; additive and damped for a trend.</summary>
     Other,
 }

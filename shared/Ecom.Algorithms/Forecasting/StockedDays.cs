@@ -1,9 +1,9 @@
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>Demand without the days on which there was nothing to buy: they tell of the stock, not of demand.</summary>
+/// <summary>Removes stockout days from a sales series, because they do not reflect demand.</summary>
 /// <remarks>
-/// Of a time without stock whole weeks are left out, so that weekdays keep their distance; the days that remain get
-/// what was sold on that weekday before.
+/// Full weeks of a stockout are dropped to keep weekdays aligned. The remaining days are imputed from earlier sales on
+/// the same weekday.
 /// </remarks>
 public static class StockedDays
 {
@@ -12,7 +12,7 @@ public static class StockedDays
 
     /// <param name="units">Units sold on each day, oldest first.</param>
     /// <param name="hadNone">Whether there was no stock on that day; as long as the units.</param>
-    /// <returns>The series, and which day each of its values stands for.</returns>
+    /// <returns>The series, and the original day index of each value.</returns>
     public static (double[] Units, int[] Days) Of(ReadOnlySpan<double> units, ReadOnlySpan<bool> hadNone)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(hadNone.Length, units.Length);
@@ -29,7 +29,8 @@ public static class StockedDays
             var back = hadNone[day..].IndexOf(false);
             var missing = back < 0 ? units.Length - day : back;
 
-            // Before a first whole week there is no weekday to keep, and what is filled in would pass for demand.
+            // Before the first full week there is no weekday pattern to preserve, and imputed values would be mistaken
+            // for demand.
             for (var filled = 0; series.Count >= Week && filled < missing % Week; filled++)
             {
                 series.Add(UsualOn(series));
@@ -42,7 +43,7 @@ public static class StockedDays
         return ([.. series], [.. days]);
     }
 
-    // What the weekday of the next day sold in the weeks before.
+    // The mean sales on the next day's weekday in the preceding weeks.
     private static double UsualOn(List<double> series)
     {
         var (sum, count) = (0.0, 0);

@@ -2,13 +2,13 @@ using System.Collections.Concurrent;
 
 namespace Ecom.Algorithms.Forecasting;
 
-/// <summary>A slow method on one daily series, whose back-test fits it once a week instead of at each origin.</summary>
+/// <summary>Wraps a slow method so that its back-test refits once a week instead of at each origin.</summary>
 /// <remarks>
-/// The origins between get what the last fit said of their days, so the back-test is a little too harsh. The forecast
-/// after the whole series is the method's own.
+/// Origins in between reuse the last fit, so the back-test is slightly pessimistic. The final forecast uses a fresh
+/// fit.
 /// </remarks>
 /// <param name="method">The method.</param>
-/// <param name="series">The series; only its beginnings may be asked for.</param>
+/// <param name="series">The series. Forecasts can be requested only for its prefixes.</param>
 internal sealed class WeeklyFits(IForecaster method, double[] series) : IForecaster
 {
     private const int Week = 7;

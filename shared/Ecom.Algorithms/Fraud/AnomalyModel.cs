@@ -1,9 +1,9 @@
 namespace Ecom.Algorithms.Fraud;
 
-/// <summary>How odd a payment is among those that were known, by an isolation forest of some of its features.</summary>
+/// <summary>Scores how anomalous a payment is, using an isolation forest on a subset of its features.</summary>
 /// <remarks>
-/// The score of the forest says little by itself, so it is mapped through 1,001 quantiles of the scores of known
-/// payments: 0.99 is "odder than 99 of 100". Immutable and thread-safe.
+/// Raw forest scores are hard to interpret, so they are mapped through 1,001 quantiles of the training scores: 0.99
+/// means more anomalous than 99% of payments. Immutable and thread-safe.
 /// </remarks>
 public sealed class AnomalyModel
 {
@@ -15,14 +15,14 @@ public sealed class AnomalyModel
     private AnomalyModel(int[] columns, IsolationForest forest, double[] quantiles) =>
         (_columns, _forest, _quantiles) = (columns, forest, quantiles);
 
-    /// <summary>Positions of the features that it looks at, in a vector.</summary>
+    /// <summary>The indices of the features that the model uses.</summary>
     public IReadOnlyList<int> Columns => _columns;
 
     /// <summary>Grows the forest and learns the quantiles on the same rows.</summary>
     /// <param name="rows">Vectors of known payments, row by row; at least 2.</param>
-    /// <param name="width">Values of a vector.</param>
-    /// <param name="columns">Positions of the features to look at, ascending: those that no label enters.</param>
-    /// <param name="seed">Of the forest. Default 1.</param>
+    /// <param name="width">The number of features per row.</param>
+    /// <param name="columns">The indices of the label-independent features to use, ascending.</param>
+    /// <param name="seed">The forest's random seed. Default 1.</param>
     public static AnomalyModel Fit(ReadOnlySpan<float> rows, int width, IReadOnlyList<int> columns, int seed = 1)
     {
         ArgumentNullException.ThrowIfNull(columns);
@@ -46,8 +46,8 @@ public sealed class AnomalyModel
             .Select(part => scores[(int)((long)(scores.Length - 1) * part / (Quantiles - 1))])]);
     }
 
-    /// <summary>Share of the known payments that are less odd, 0 to 1.</summary>
-    /// <param name="vector">A whole vector; NaN is missing.</param>
+    /// <summary>Returns the share of training payments that are less anomalous, 0 to 1.</summary>
+    /// <param name="vector">The full feature vector; NaN means missing.</param>
     public double Share(ReadOnlySpan<float> vector)
     {
         Span<float> row = stackalloc float[_columns.Length];
@@ -97,7 +97,7 @@ public sealed class AnomalyModel
         return forest.Features == columns.Length && Array.TrueForAll(columns, at => at >= 0 && at < width)
             && quantiles.Zip(quantiles.Skip(1)).All(pair => pair.First <= pair.Second)
                 ? new AnomalyModel(columns, forest, quantiles)
-                : throw new InvalidDataException("The anomaly model is not sound.");
+                : throw new InvalidDataException("The anomaly model is invalid.");
     }
 
     private static void Take(ReadOnlySpan<float> vector, int[] columns, Span<float> row)

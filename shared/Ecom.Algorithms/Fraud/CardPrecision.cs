@@ -1,7 +1,8 @@
 namespace Ecom.Algorithms.Fraud;
 
 /// <summary>
-/// Card Precision@k of the Fraud-Detection-Handbook: of the k cards that look worst on a day, how many are defrauded.
+/// Card Precision@k from the Fraud-Detection-Handbook: the share of each day's k highest-scoring cards that are
+/// compromised.
 /// </summary>
 /// <remarks>
 /// Le Borgne, Siblini, Lebichot, Bontempi: "Reproducible Machine Learning for Credit Card Fraud Detection", 2022,

@@ -3,7 +3,7 @@ using Ecom.Algorithms.Evaluation;
 
 namespace Ecom.Algorithms.Fraud;
 
-/// <summary>Judges scores of payments of which it is known what they were.</summary>
+/// <summary>Evaluates fraud scores against labelled payments.</summary>
 /// <param name="days">Day of each payment.</param>
 /// <param name="cards">Card of each payment.</param>
 /// <param name="labels">Whether each is fraud.</param>
@@ -31,8 +31,8 @@ public sealed class FraudJudge(int[] days, int[] cards, bool[] labels)
         ["cp@100"] = CardPrecision.At(days, cards, scores, labels, CardsADay),
     };
 
-    /// <summary>What average precision has above that of other scores, with its 95 % interval.</summary>
-    /// <remarks>A bootstrap over cards, whose payments belong together.</remarks>
+    /// <summary>Returns the gain in average precision over other scores, with its 95% interval.</summary>
+    /// <remarks>The bootstrap resamples cards, because a card's payments are correlated.</remarks>
     /// <param name="scores">The scores.</param>
     /// <param name="others">Those that they are compared with.</param>
     /// <param name="seed">Seed of the resampling.</param>
@@ -61,8 +61,8 @@ public sealed class FraudJudge(int[] days, int[] cards, bool[] labels)
     }
 
     /// <summary>
-    /// How well probabilities rank, and how true they are: also <c>logLoss</c>, <c>brier</c>, <c>ece</c> (ten bins of
-    /// all), <c>top2%error</c>.
+    /// Returns the ranking metrics and the calibration metrics <c>logLoss</c>, <c>brier</c>, <c>ece</c> (ten bins over
+    /// all rows) and <c>top2%error</c>.
     /// </summary>
     /// <param name="probabilities">The probabilities.</param>
     /// <param name="ranking">What ranks the payments for <c>top2%error</c>; null for the probabilities.</param>

@@ -3,10 +3,12 @@ using Ecom.Algorithms.Classification;
 
 namespace Ecom.Algorithms.Fraud;
 
-/// <summary>A served fraud model: named features in, a calibrated probability and its reasons out.</summary>
+/// <summary>
+/// A fraud model in its serving form, which maps named features to a calibrated probability and its explanation.
+/// </summary>
 /// <remarks>
-/// Pure arrays: no library is needed to serve it. The same vector gives the same bits on every machine that rounds as
-/// IEEE 754 does, and after it was written and read. Immutable and thread-safe.
+/// It consists of plain arrays and needs no library. Scores are bit-identical on all IEEE 754 machines and after
+/// serialisation. Immutable and thread-safe.
 /// </remarks>
 public sealed class FraudModel
 {
@@ -20,13 +22,13 @@ public sealed class FraudModel
     private readonly IMarginModel _margins;
     private readonly AnomalyModel? _anomalies;
 
-    /// <summary>Takes the parts of a model.</summary>
+    /// <summary>Creates a model from its parts.</summary>
     /// <param name="names">Names of the features in the order of a vector.</param>
     /// <param name="margins">A <see cref="TreeEnsemble"/> or <see cref="LogisticTerms"/>.</param>
     /// <param name="calibration">From margin to probability.</param>
-    /// <param name="reference">What live payments are compared with.</param>
-    /// <param name="trainedOn">What it learnt from.</param>
-    /// <param name="anomalies">How odd a payment is; null if the model cannot say.</param>
+    /// <param name="reference">The reference distributions for drift detection.</param>
+    /// <param name="trainedOn">A summary of the training data.</param>
+    /// <param name="anomalies">The anomaly model; null if there is none.</param>
     /// <exception cref="ArgumentException">The parts do not fit each other.</exception>
     public FraudModel(
         IReadOnlyList<string> names,
@@ -60,19 +62,19 @@ public sealed class FraudModel
     /// <summary>From margin to probability.</summary>
     public PlattCalibration Calibration { get; }
 
-    /// <summary>What live payments are compared with.</summary>
+    /// <summary>The reference distributions for drift detection.</summary>
     public FraudReference Reference { get; }
 
-    /// <summary>What it learnt from.</summary>
+    /// <summary>A summary of the training data.</summary>
     public TrainedOn TrainedOn { get; }
 
     /// <summary>The probability that a payment is fraud.</summary>
     /// <param name="vector">As many values as names; NaN is missing.</param>
     public double Score(ReadOnlySpan<float> vector) => Calibration.Probability(_margins.Margin(vector));
 
-    /// <summary>The same probability, and what each feature adds to the log-odds, in one walk.</summary>
+    /// <summary>Returns the probability and each feature's contribution to the log-odds, in one pass.</summary>
     /// <param name="vector">As many values as names; NaN is missing.</param>
-    /// <param name="contributions">Takes as many values as names.</param>
+    /// <param name="contributions">Receives one value per feature.</param>
     public double Explain(ReadOnlySpan<float> vector, Span<double> contributions)
     {
         var margin = _margins.Explain(vector, contributions);
@@ -84,11 +86,9 @@ public sealed class FraudModel
         return Calibration.Probability(margin);
     }
 
-    /// <summary>
-    /// How odd a payment is, whatever it was labelled: share of the known payments that are less odd.
-    /// </summary>
+    /// <summary>Returns the share of training payments that are less anomalous, regardless of labels.</summary>
     /// <param name="vector">As many values as names; NaN is missing.</param>
-    /// <returns>0 to 1; null if the model cannot say.</returns>
+    /// <returns>0 to 1; null if there is no anomaly model.</returns>
     public double? Anomaly(ReadOnlySpan<float> vector) => _anomalies?.Share(vector);
 
     /// <summary>
@@ -125,7 +125,7 @@ public sealed class FraudModel
     }
 
     /// <summary>Restores what <see cref="Write"/> wrote.</summary>
-    /// <exception cref="InvalidDataException">Not such a model, another version, or cut short.</exception>
+    /// <exception cref="InvalidDataException">The data has a different format or version, or is truncated.</exception>
     public static FraudModel Read(Stream stream)
     {
         using var reader = new BinaryReader(stream, Encoding.UTF8, leaveOpen: true);
@@ -163,7 +163,7 @@ public sealed class FraudModel
                 terms.Write(writer);
                 break;
             default:
-                throw new NotSupportedException($"{_margins.GetType().Name} has no form in this file.");
+                throw new NotSupportedException($"{_margins.GetType().Name} cannot be serialised.");
         }
     }
 
@@ -172,7 +172,7 @@ public sealed class FraudModel
         var count = reader.ReadInt32();
         if (count is < 1 or > MostFeatures)
         {
-            throw new InvalidDataException($"A fraud model of {count} features is none.");
+            throw new InvalidDataException($"The feature count {count} is invalid.");
         }
 
         var names = new List<string>();
@@ -209,7 +209,7 @@ public sealed class FraudModel
         var length = reader.ReadInt32();
         if (length is < 1 or > LongestName)
         {
-            throw new InvalidDataException($"A feature's name of {length} bytes is none.");
+            throw new InvalidDataException($"The feature name length {length} is invalid.");
         }
 
         var bytes = reader.ReadBytes(length);

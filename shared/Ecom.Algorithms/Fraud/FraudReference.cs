@@ -2,13 +2,15 @@ using Ecom.Algorithms.Classification;
 
 namespace Ecom.Algorithms.Fraud;
 
-/// <summary>What a model saw last before it was made: what live payments are compared with.</summary>
+/// <summary>The feature and score distributions of the most recent training payments, used to detect drift.</summary>
 /// <param name="Features">Bins of each feature, in the order of a vector.</param>
 /// <param name="Score">Bins of the calibrated score.</param>
 public sealed record FraudReference(IReadOnlyList<ReferenceBins> Features, ReferenceBins Score)
 {
-    /// <summary>Bins of the vectors of payments and of what a model says of them.</summary>
-    /// <param name="rows">Vectors, row by row; at least one. Of the newest payments that were learnt from.</param>
+    /// <summary>Bins the features and calibrated scores of payments.</summary>
+    /// <param name="rows">
+    /// The features of the most recent training payments, in row-major order; at least one row.
+    /// </param>
     /// <param name="margins">The model.</param>
     /// <param name="calibration">From margin to probability.</param>
     public static FraudReference Of(
@@ -37,9 +39,9 @@ public sealed record FraudReference(IReadOnlyList<ReferenceBins> Features, Refer
     }
 }
 
-/// <summary>The payments that a model learnt from.</summary>
+/// <summary>A summary of a model's training payments.</summary>
 /// <param name="From">Time of the first, to the millisecond.</param>
 /// <param name="To">Time of the last, to the millisecond.</param>
-/// <param name="Rows">How many.</param>
+/// <param name="Rows">The number of payments.</param>
 /// <param name="Frauds">How many of them were known to be fraud.</param>
 public sealed record TrainedOn(DateTimeOffset From, DateTimeOffset To, long Rows, long Frauds);

@@ -1,32 +1,30 @@
 namespace Ecom.Algorithms.Fraud;
 
-/// <summary>Payments with their vectors and what became known of them, in the order of time.</summary>
+/// <summary>Payments with their feature vectors and labels, in chronological order.</summary>
 public sealed record FraudTable
 {
-    /// <summary>Instant of a label that has not arrived.</summary>
+    /// <summary>The timestamp used for a label that has not arrived.</summary>
     public const long Never = long.MaxValue;
 
     /// <summary>Names of the features in the order of a vector.</summary>
     public required IReadOnlyList<string> Names { get; init; }
 
-    /// <summary>Vectors, row by row; NaN is missing.</summary>
+    /// <summary>The features in row-major order; NaN means missing.</summary>
     public required ReadOnlyMemory<float> Values { get; init; }
 
-    /// <summary>When each payment was tried, milliseconds since 1970, ascending.</summary>
+    /// <summary>The time of each payment attempt, in Unix milliseconds, ascending.</summary>
     public required long[] AtMs { get; init; }
 
-    /// <summary>
-    /// When it became known that a payment is fraud, milliseconds since 1970; else <see cref="Never"/>.
-    /// </summary>
+    /// <summary>When each payment was labelled as fraud, in Unix milliseconds; otherwise <see cref="Never"/>.</summary>
     public required long[] FraudKnownMs { get; init; }
 
-    /// <summary>How many payments.</summary>
+    /// <summary>The number of payments.</summary>
     public int Count => AtMs.Length;
 
-    /// <summary>Values of a vector.</summary>
+    /// <summary>The number of features.</summary>
     public int Width => Names.Count;
 
-    /// <summary>Vectors of the payments from one position to before another.</summary>
+    /// <summary>Returns the feature vectors of a range of payments.</summary>
     public ReadOnlyMemory<float> Rows(Range rows)
     {
         var (begin, count) = rows.GetOffsetAndLength(Count);
@@ -46,7 +44,7 @@ public sealed record FraudTable
         return at;
     }
 
-    /// <summary>What had arrived of some payments' labels by an instant: whether each was known to be fraud.</summary>
+    /// <summary>Returns whether each payment in a range was known to be fraud at a given time.</summary>
     public bool[] LabelsAt(Range rows, long knownMs)
     {
         var (begin, count) = rows.GetOffsetAndLength(Count);

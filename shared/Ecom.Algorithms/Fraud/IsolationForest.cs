@@ -1,12 +1,12 @@
 namespace Ecom.Algorithms.Fraud;
 
-/// <summary>An anomaly score without labels: how few random cuts set a row apart.</summary>
+/// <summary>An unsupervised anomaly detector that scores a row by how few random splits isolate it.</summary>
 /// <remarks>
-/// F. T. Liu, K. M. Ting, Z.-H. Zhou, "Isolation Forest", 2008. Each tree cuts a sample of rows at random values of
-/// random features until each is alone, or to the depth of the sample's binary logarithm; the score is
-/// 2^(−mean path length / expected length): near 1 is an anomaly, 0.5 and less is ordinary. Missing values are marked
-/// by −1, below any feature that counts or measures. Cost of a fit trees × sample × log₂ sample, of a score
-/// trees × log₂ sample. Same rows, same seed: same forest. Immutable and thread-safe.
+/// F. T. Liu, K. M. Ting, Z.-H. Zhou, "Isolation Forest", 2008. Each tree splits a sample at random values of random
+/// features until every row is isolated or the depth reaches log₂ sample. The score is 2^(−mean path length / expected
+/// length): near 1 is anomalous, and 0.5 or less is normal. Missing values are encoded as −1, below any count or
+/// measurement. Fitting costs trees × sample × log₂ sample, and scoring trees × log₂ sample. Deterministic for a seed,
+/// immutable and thread-safe.
 /// </remarks>
 public sealed class IsolationForest
 {
@@ -19,15 +19,15 @@ public sealed class IsolationForest
         (_nodes, _roots, Features, _expected) = (nodes, roots, features, expected);
     }
 
-    /// <summary>How many values a row has.</summary>
+    /// <summary>The number of features.</summary>
     public int Features { get; }
 
     /// <summary>Grows a forest.</summary>
-    /// <param name="rows">Row by row, as many values as features; NaN is missing.</param>
-    /// <param name="features">Values of a row, at least 1.</param>
+    /// <param name="rows">The features in row-major order; NaN means missing.</param>
+    /// <param name="features">The number of features, at least 1.</param>
     /// <param name="trees">Number of trees, at least 1. Default 200.</param>
-    /// <param name="sample">Rows of a tree, at least 2. Default 256.</param>
-    /// <param name="seed">Of samples and cuts. Default 1.</param>
+    /// <param name="sample">The number of rows sampled per tree, at least 2. Default 256.</param>
+    /// <param name="seed">The seed for samples and splits. Default 1.</param>
     public static IsolationForest Fit(
         ReadOnlySpan<float> rows, int features, int trees = 200, int sample = 256, int seed = 1)
     {
@@ -99,7 +99,7 @@ public sealed class IsolationForest
         }
     }
 
-    // Of a sound forest each child comes after its parent, so that every walk ends.
+    // In a valid forest each child follows its parent, so every traversal terminates.
     internal static IsolationForest Read(BinaryReader reader)
     {
         var (features, expected) = (reader.ReadInt32(), reader.ReadDouble());
@@ -123,17 +123,17 @@ public sealed class IsolationForest
                 reader.ReadInt32(), reader.ReadSingle(), reader.ReadInt32(), reader.ReadDouble());
             nodes.Add(!double.IsFinite(node.Path) || node.Feature >= features
                 || (node.Feature >= 0 && (node.Left <= at || node.Left >= nodeCount - 1))
-                ? throw new InvalidDataException($"Node {at} of the isolation forest is not sound.") : node);
+                ? throw new InvalidDataException($"Node {at} of the isolation forest is invalid.") : node);
         }
 
         return Array.TrueForAll(roots, root => root >= 0 && root < nodeCount)
             ? new IsolationForest([.. nodes], roots, features, expected)
-            : throw new InvalidDataException("A root of the isolation forest is not there.");
+            : throw new InvalidDataException("A root of the isolation forest is out of range.");
     }
 
     private static float Known(float value) => float.IsNaN(value) ? -1 : value;
 
-    // The mean path of an unsuccessful search in a binary tree of so many.
+    // The mean path length of an unsuccessful search in a binary tree of this size.
     private static double ExpectedPath(int count) => count switch
     {
         <= 1 => 0,
@@ -141,7 +141,7 @@ public sealed class IsolationForest
         _ => (2 * (Math.Log(count - 1) + 0.5772156649015329)) - (2.0 * (count - 1) / count),
     };
 
-    /// <summary>Makes the node at a place a leaf, or a cut whose children are added to the nodes.</summary>
+    /// <summary>Turns the node at an index into a leaf, or into a split whose children are appended.</summary>
     private static void GrowTree(
         List<IsolationNode> nodes, int at, float[] table, int features, int[] rows, int depth, int most, Random random)
     {
@@ -166,7 +166,7 @@ public sealed class IsolationForest
         GrowTree(nodes, left + 1, table, features, above, depth + 1, most, random);
     }
 
-    // A random feature among those that differ.
+    // Picks a random feature that is not constant.
     private static int Choose(float[] table, int features, int[] rows, Random random)
     {
         var order = Enumerable.Range(0, features).ToArray();
@@ -177,8 +177,8 @@ public sealed class IsolationForest
 }
 
 /// <summary>A cut or a leaf of a tree in an <see cref="IsolationForest"/>.</summary>
-/// <param name="Feature">What is cut; negative for a leaf.</param>
+/// <param name="Feature">The index of the split feature; negative for a leaf.</param>
 /// <param name="Cut">Values below it go left.</param>
-/// <param name="Left">Place of the left child; the right one follows it.</param>
-/// <param name="Path">Of a leaf: its depth and the expected path among its rows.</param>
+/// <param name="Left">The index of the left child. The right child follows it.</param>
+/// <param name="Path">For a leaf, its depth plus the expected path length among its rows.</param>
 internal readonly record struct IsolationNode(int Feature, float Cut, int Left, double Path);

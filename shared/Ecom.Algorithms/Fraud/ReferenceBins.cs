@@ -1,26 +1,26 @@
 namespace Ecom.Algorithms.Fraud;
 
-/// <summary>
-/// How values were spread when a model was made: bins of about equal mass, and one for missing values.
-/// </summary>
+/// <summary>A training-time distribution, stored as bins of about equal mass plus one for missing values.</summary>
 /// <remarks>
-/// What is live is compared by the population stability index: Σ (live − reference) · ln(live / reference) over the
-/// bins, shares below <see cref="LeastShare"/> counted as that. It is symmetric; 0 is equal, from 0.1 on a change, from
-/// 0.25 on a great one by the custom of credit scoring (N. Siddiqi, "Credit Risk Scorecards", 2006). Without any drift
-/// its expectation is about (bins − 1) · (1/n + 1/m) for n live and m reference values: a small sample is no proof.
+/// Live values are compared by the population stability index, Σ (live − reference) · ln(live / reference) over the
+/// bins, with shares floored at <see cref="LeastShare"/>. By credit scoring convention, 0.1 indicates a shift and 0.25
+/// a major one (N. Siddiqi, "Credit Risk Scorecards", 2006). Without drift its expectation is about (bins − 1) · (1/n +
+/// 1/m) for n live and m reference values, so small samples are unreliable.
 /// </remarks>
 public sealed class ReferenceBins
 {
-    /// <summary>Least share of a bin in the index, which an empty bin would make infinite.</summary>
+    /// <summary>The floor on a bin's share, which keeps an empty bin from making the index infinite.</summary>
     public const double LeastShare = 1e-4;
 
     private readonly double[] _edges;
     private readonly double[] _shares;
 
-    /// <summary>Takes bins.</summary>
-    /// <param name="edges">Strictly ascending, finite; n edges part n + 1 bins.</param>
-    /// <param name="shares">Of the missing values, then of each bin: two more than edges; not negative.</param>
-    /// <exception cref="ArgumentException">They do not fit each other.</exception>
+    /// <summary>Creates bins from their edges and shares.</summary>
+    /// <param name="edges">The finite, strictly ascending edges. n edges define n + 1 bins.</param>
+    /// <param name="shares">
+    /// The non-negative share of missing values, then of each bin; two more than there are edges.
+    /// </param>
+    /// <exception cref="ArgumentException">The edges and shares are inconsistent.</exception>
     public ReferenceBins(ReadOnlySpan<double> edges, ReadOnlySpan<double> shares)
     {
         (_edges, _shares) = (edges.ToArray(), shares.ToArray());
@@ -41,9 +41,11 @@ public sealed class ReferenceBins
     /// <summary>Number of bins, with that of missing values.</summary>
     public int Count => _shares.Length;
 
-    /// <summary>Parts values into bins.</summary>
+    /// <summary>Divides values into bins of about equal mass.</summary>
     /// <param name="values">At least one; NaN is missing. They are sorted in place.</param>
-    /// <param name="bins">Most bins of values that are there, at least 2. Default 10; equal values share one.</param>
+    /// <param name="bins">
+    /// The maximum number of bins for non-missing values, at least 2. Default 10. Equal values share a bin.
+    /// </param>
     public static ReferenceBins Of(Span<double> values, int bins = 10)
     {
         ArgumentOutOfRangeException.ThrowIfZero(values.Length, nameof(values));
@@ -80,7 +82,7 @@ public sealed class ReferenceBins
     /// <summary>The bin of a value: 0 if it is missing.</summary>
     public int BinOf(double value) => BinOf(_edges, value);
 
-    /// <summary>The edge below which about a share of the values that are there lies.</summary>
+    /// <summary>Returns the edge that approximates a quantile of the non-missing values.</summary>
     /// <param name="share">0 to 1.</param>
     /// <returns>NaN without edges.</returns>
     public double Quantile(double share)
@@ -136,7 +138,7 @@ public sealed class ReferenceBins
         var count = reader.ReadInt32();
         if (count is < 0 or > 1_000)
         {
-            throw new InvalidDataException("These are not bins.");
+            throw new InvalidDataException("The number of bins is invalid.");
         }
 
         var (edges, shares) = (new double[count], new double[count + 2]);

@@ -1,9 +1,9 @@
 namespace Ecom.Algorithms.Inventory;
 
-/// <summary>How much to order at a time when each order costs something, apart from its goods.</summary>
+/// <summary>The economic order quantity, for orders with a fixed cost.</summary>
 /// <param name="Quantity">Units of an order.</param>
-/// <param name="ShortShare">Share of demand that is served late; 0 where nothing may be.</param>
-/// <param name="Cost">Cost of ordering, holding and being short, a unit of time.</param>
+/// <param name="ShortShare">The share of demand that is backordered; 0 if backorders are not allowed.</param>
+/// <param name="Cost">The ordering, holding and shortage cost per unit of time.</param>
 public sealed record EconomicOrder(double Quantity, double ShortShare, double Cost)
 {
     /// <summary>The quantity of least cost under steady demand.</summary>
@@ -11,10 +11,12 @@ public sealed record EconomicOrder(double Quantity, double ShortShare, double Co
     /// Source: Harris, "How many parts to make at once", 1913; with late deliveries Snyder and Shen, "Fundamentals of
     /// supply chain theory", 3.5.
     /// </remarks>
-    /// <param name="orderCost">Of an order, whatever its size; at least 0.</param>
-    /// <param name="holding">Of a unit on stock, a unit of time; greater than 0.</param>
-    /// <param name="demand">Units a unit of time, at least 0.</param>
-    /// <param name="shortage">Of a unit that is late, a unit of time. Default: none may be.</param>
+    /// <param name="orderCost">The fixed cost per order, at least 0.</param>
+    /// <param name="holding">The holding cost per unit and unit of time, greater than 0.</param>
+    /// <param name="demand">The demand per unit of time, at least 0.</param>
+    /// <param name="shortage">
+    /// The backorder cost per unit and unit of time. By default, backorders are not allowed.
+    /// </param>
     public static EconomicOrder Solve(
         double orderCost, double holding, double demand, double shortage = double.PositiveInfinity)
     {

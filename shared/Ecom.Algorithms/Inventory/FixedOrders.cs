@@ -2,19 +2,19 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Inventory;
 
-/// <summary>Orders of one quantity each, placed when the stock falls to a level: the policy (r, Q).</summary>
+/// <summary>The (r, Q) policy, which orders a fixed quantity when stock falls to the reorder point.</summary>
 /// <param name="ReorderPoint">Level at which an order is placed, r; it may be below 0 where shortages cost
 /// little.</param>
 /// <param name="Quantity">Units of an order, Q.</param>
-/// <param name="Cost">Expected cost of ordering, holding and being short, a unit of time.</param>
+/// <param name="Cost">The expected ordering, holding and shortage cost per unit of time.</param>
 public sealed record FixedOrders(double ReorderPoint, double Quantity, double Cost)
 {
     private const int Steps = 200;
 
     /// <summary>Level and quantity of least cost.</summary>
     /// <remarks>
-    /// Exact for normal demand with late deliveries. Source: Zheng, "On properties of stochastic inventory systems",
-    /// Management Science 1992: at the best quantity the cost equals that of standing at the reorder point.
+    /// Exact for normal demand with backorders. Source: Zheng, "On properties of stochastic inventory systems",
+    /// Management Science 1992: at the optimal quantity, the policy's cost equals the cost rate at the reorder point.
     /// </remarks>
     public static FixedOrders Solve(OrderedDemand demand)
     {
@@ -25,7 +25,7 @@ public sealed record FixedOrders(double ReorderPoint, double Quantity, double Co
             throw new ArgumentException("Without demand or a cost of ordering there is no quantity.", nameof(demand));
         }
 
-        // More than that of steady demand, and at most that with all deviation on top.
+        // The optimum exceeds the economic order quantity. Start from an upper bound that adds the deviation.
         var high = 2 * (low + demand.Deviation);
         while (IsShort(high))
         {
@@ -53,7 +53,7 @@ public sealed record FixedOrders(double ReorderPoint, double Quantity, double Co
         ArgumentNullException.ThrowIfNull(demand);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(quantity);
 
-        // Standing at the level costs as much as standing a quantity above it.
+        // At the optimum, the cost rate at r equals that at r + Q.
         var high = Newsvendor.Solve(demand.Holding, demand.Shortage, demand.Mean, demand.Deviation).Quantity;
         var low = high - quantity;
         for (var step = 0; step < Steps && high - low > 1e-12 * quantity; step++)
@@ -66,17 +66,17 @@ public sealed record FixedOrders(double ReorderPoint, double Quantity, double Co
     }
 }
 
-/// <summary>Steady demand that varies, and what serving it costs.</summary>
-/// <param name="OrderCost">Of an order, whatever its size; greater than 0.</param>
-/// <param name="Holding">Of a unit on stock, a unit of time; greater than 0.</param>
-/// <param name="Shortage">Of a unit that is late, a unit of time; greater than 0.</param>
-/// <param name="Rate">Units a unit of time.</param>
+/// <summary>Stationary random demand and its inventory costs.</summary>
+/// <param name="OrderCost">The fixed cost per order, greater than 0.</param>
+/// <param name="Holding">The holding cost per unit and unit of time, greater than 0.</param>
+/// <param name="Shortage">The backorder cost per unit and unit of time, greater than 0.</param>
+/// <param name="Rate">The demand per unit of time.</param>
 /// <param name="Mean">Expected demand of a lead time.</param>
 /// <param name="Deviation">Its standard deviation, greater than 0.</param>
 public sealed record OrderedDemand(
     double OrderCost, double Holding, double Shortage, double Rate, double Mean, double Deviation)
 {
-    /// <summary>Cost of orders of a quantity at a level, a unit of time.</summary>
+    /// <summary>Returns the cost of an (r, Q) policy per unit of time.</summary>
     public double CostOf(double reorderPoint, double quantity)
     {
         var (from, to) = (reorderPoint - Mean, reorderPoint + quantity - Mean);

@@ -1,20 +1,22 @@
 namespace Ecom.Algorithms.Inventory;
 
-/// <summary>Orders that fill the stock up to a level once it has fallen to another: the policy (s, S).</summary>
+/// <summary>The (s, S) policy, which orders up to S when stock falls to s.</summary>
 /// <param name="ReorderPoint">Level at which an order is placed, s.</param>
 /// <param name="OrderUpTo">Level that it fills up to, S.</param>
-/// <param name="Cost">Expected cost a period.</param>
+/// <param name="Cost">The expected cost per period.</param>
 public sealed record OrderLevels(int ReorderPoint, int OrderUpTo, double Cost)
 {
-    /// <summary>The levels of least cost, looked for once a period.</summary>
+    /// <summary>Returns the optimal levels under periodic review.</summary>
     /// <remarks>
     /// Exact. Source: Zheng and Federgruen, "Finding optimal (s, S) policies is about as simple as evaluating a single
     /// policy", Operations Research 1991.
     /// </remarks>
-    /// <param name="orderCost">Of an order, whatever its size; greater than 0.</param>
-    /// <param name="holding">Of a unit left over at the end of a period; greater than 0.</param>
-    /// <param name="shortage">Of a unit short at the end of a period; greater than 0.</param>
-    /// <param name="demand">Probability of each demand of a period, from 0 units on; together 1, not all at 0.</param>
+    /// <param name="orderCost">The fixed cost per order, greater than 0.</param>
+    /// <param name="holding">The cost per unit left at the end of a period, greater than 0.</param>
+    /// <param name="shortage">The cost per unit short at the end of a period, greater than 0.</param>
+    /// <param name="demand">
+    /// The probability of each demand per period, starting at 0 units. They must sum to 1 and have a positive mean.
+    /// </param>
     public static OrderLevels Solve(double orderCost, double holding, double shortage, ReadOnlySpan<double> demand)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(orderCost);
@@ -60,7 +62,7 @@ public sealed record OrderLevels(int ReorderPoint, int OrderUpTo, double Cost)
         private readonly double[] _demand;
         private readonly double _mean;
 
-        // Expected periods in which the stock stands so many units below the upper level, between two orders.
+        // The expected number of periods per order cycle in which stock is this many units below S.
         private readonly List<double> _visits;
 
         public Periods(double orderCost, double holding, double shortage, double[] demand)
@@ -75,7 +77,7 @@ public sealed record OrderLevels(int ReorderPoint, int OrderUpTo, double Cost)
             _visits = [1 / (1 - demand[0])];
         }
 
-        /// <summary>Of a period that begins with so many units.</summary>
+        /// <summary>Returns the expected cost of a period that starts at a stock level.</summary>
         public double CostAt(int level)
         {
             var left = 0.0;

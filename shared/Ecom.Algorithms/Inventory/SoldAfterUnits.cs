@@ -1,19 +1,19 @@
 namespace Ecom.Algorithms.Inventory;
 
-/// <summary>What is sold between the moment in which an order falls due and its arrival.</summary>
+/// <summary>The demand between the sale that triggers an order and the order's arrival.</summary>
 /// <remarks>
-/// An order falls due because a unit was sold. So its stock has to last for what is sold after a unit, not after any
-/// day: of what sells in bursts that is several times as much. Every unit of the past counts once, with the rest of its
-/// day and the days of a lead time after it.
+/// A sale triggers the order, so stock must cover the demand that follows a sale rather than an average day. For bursty
+/// demand that is several times larger. Each past unit is one sample, consisting of the rest of its day and the
+/// following lead time.
 /// </remarks>
 /// <param name="Mean">Its mean.</param>
 /// <param name="Variance">Its variance.</param>
-/// <param name="Usual">What is sold in a lead time on average.</param>
+/// <param name="Usual">The unconditional mean demand in a lead time.</param>
 public sealed record SoldAfterUnits(double Mean, double Variance, double Usual)
 {
     /// <param name="series">Units of each day, oldest first.</param>
     /// <param name="leadTime">Days from an order to its arrival, at least 0.</param>
-    /// <returns>Null if nothing was sold that long ago.</returns>
+    /// <returns>Null if there was no sale at least one lead time ago.</returns>
     public static SoldAfterUnits? In(ReadOnlySpan<double> series, int leadTime)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(leadTime);

@@ -8,11 +8,13 @@ public sealed record StockPolicyOptions
     /// <summary>Periods from an order to its arrival, at least 0.</summary>
     public required int LeadTime { get; init; }
 
-    /// <summary>Standard deviation of the lead time, at least 0. Default 0: deliveries come on their day. It changes
-    /// nothing for what is ordered only once.</summary>
+    /// <summary>
+    /// The standard deviation of the lead time, at least 0. Default 0. It is ignored for products that are ordered only
+    /// once.
+    /// </summary>
     public double LeadTimeDeviation { get; init; }
 
-    /// <summary>Periods between two looks at the stock, at least 1. Default 1.</summary>
+    /// <summary>The periods between stock reviews, at least 1. Default 1.</summary>
     public int ReviewPeriod { get; init; } = 1;
 
     /// <summary>Periods of demand that an order covers beyond the reorder point, at least 0. Default 0: base
@@ -23,19 +25,22 @@ public sealed record StockPolicyOptions
     /// 0.95.</summary>
     public double ServiceLevel { get; init; } = 0.95;
 
-    /// <summary>Periods until the end of sale of what is ordered only once, at least 1; null if it is ordered
-    /// again.</summary>
+    /// <summary>
+    /// For a product that is ordered only once, the periods until the end of sale, at least 1; otherwise null.
+    /// </summary>
     public int? LastPeriod { get; init; }
 
     /// <summary>Periods that the stock must last: lead time and review period, or until the end of sale.</summary>
     public int ProtectionPeriods => LastPeriod ?? LeadTime + ReviewPeriod;
 }
 
-/// <summary>Levels at which to order, and up to which.</summary>
-/// <param name="SafetyStock">Units kept against the error of the forecast, at least 0.</param>
-/// <param name="ReorderPoint">Order when stock and orders under way are at or below this: expected demand over lead
-/// time and review period, and the safety stock.</param>
-/// <param name="OrderUpTo">Level that an order brings stock and orders under way to.</param>
+/// <summary>A reorder point and an order-up-to level.</summary>
+/// <param name="SafetyStock">The units held to cover forecast error, at least 0.</param>
+/// <param name="ReorderPoint">
+/// The inventory position (on hand plus on order) at or below which to order: the expected demand over the lead time
+/// and review period, plus safety stock.
+/// </param>
+/// <param name="OrderUpTo">The target inventory position after an order.</param>
 public sealed record StockPolicy(double SafetyStock, double ReorderPoint, double OrderUpTo)
 {
     /// <summary>Levels from a forecast and its error.</summary>
@@ -43,8 +48,9 @@ public sealed record StockPolicy(double SafetyStock, double ReorderPoint, double
     /// Source: Silver, Pyke and Thomas, "Inventory and production management in supply chains", chapter 6, (R, s, S)
     /// with normal forecast errors. A service level below one half never makes the safety stock negative.
     /// </remarks>
-    /// <param name="demand">Expected demand of each coming period, at least 0; it must reach over lead time, review
-    /// period and cover.</param>
+    /// <param name="demand">
+    /// The expected demand of each coming period, at least 0. It must span the lead time, review period and cover.
+    /// </param>
     /// <param name="errorDeviation">Standard deviation of the forecast error summed over lead time and review period,
     /// at least 0; see <see cref="DeviationOver"/> when only that of one period is known.</param>
     /// <param name="options">The policy.</param>
@@ -59,12 +65,13 @@ public sealed record StockPolicy(double SafetyStock, double ReorderPoint, double
 
     /// <summary>Levels from a forecast and a safety stock that is known.</summary>
     /// <remarks>
-    /// Demand d a period over a lead time that varies by σ varies by (d·σ)² more. Source: Chopra and Meindl, "Supply
-    /// chain management", chapter on safety inventory.
+    /// With demand d per period, a lead time with standard deviation σ adds (d·σ)² to the variance. Source: Chopra and
+    /// Meindl, "Supply chain management", chapter on safety inventory.
     /// </remarks>
-    /// <param name="safetyStock">Units against the error of the forecast, at least 0.</param>
-    /// <param name="demand">Expected demand of each coming period, at least 0; it must reach over lead time, review
-    /// period and cover.</param>
+    /// <param name="safetyStock">The units held to cover forecast error, at least 0.</param>
+    /// <param name="demand">
+    /// The expected demand of each coming period, at least 0. It must span the lead time, review period and cover.
+    /// </param>
     /// <param name="options">The policy.</param>
     /// <exception cref="ArgumentException">The forecast is too short.</exception>
     public static StockPolicy With(double safetyStock, ReadOnlySpan<double> demand, StockPolicyOptions options)
@@ -79,7 +86,7 @@ public sealed record StockPolicy(double SafetyStock, double ReorderPoint, double
         var reach = options.ProtectionPeriods + options.CoverPeriods;
         if (demand.Length < reach)
         {
-            throw new ArgumentException($"A forecast of {demand.Length} periods for {reach}.", nameof(demand));
+            throw new ArgumentException($"Forecast has {demand.Length} periods, needs {reach}.", nameof(demand));
         }
 
         var expected = Sum(demand[..options.ProtectionPeriods]);
@@ -100,7 +107,9 @@ public sealed record StockPolicy(double SafetyStock, double ReorderPoint, double
         return deviationOfOne * Math.Sqrt(periods);
     }
 
-    /// <summary>Units to order now: 0 above the reorder point, else what brings the position up to the level.</summary>
+    /// <summary>
+    /// Returns the units to order now: 0 above the reorder point, otherwise the gap to the order-up-to level.
+    /// </summary>
     /// <param name="position">Stock on hand and on order, less back-orders.</param>
     /// <returns>Whole units, rounded up.</returns>
     public int Quantity(double position) => position > ReorderPoint

@@ -15,8 +15,10 @@ internal static unsafe class Cholesky
 {
     private const int Block = 4;
 
-    /// <summary>Replaces the upper triangle of <paramref name="matrix"/> by U; what lies below it is neither read nor
-    /// kept.</summary>
+    /// <summary>
+    /// Replaces the upper triangle of <paramref name="matrix"/> by U. The lower triangle is ignored and may be
+    /// overwritten.
+    /// </summary>
     /// <param name="matrix">n × n.</param>
     /// <param name="n">A multiple of 16.</param>
     /// <exception cref="ArithmeticException">The matrix is not positive definite.</exception>

@@ -2,13 +2,13 @@ using System.Buffers;
 
 namespace Ecom.Algorithms.Numerics;
 
-/// <summary>Makes the columns of a tall matrix orthonormal, by the factor of their Gram matrix.</summary>
+/// <summary>Orthonormalises the columns of a tall matrix using the Cholesky factor of their Gram matrix.</summary>
 internal static class CholeskyQr
 {
-    // Of products in single precision, as a share of the mean squared length of a column.
+    // The rounding error of single-precision products, relative to the mean squared column length.
     private const double Rounding = 1e-7;
 
-    // Cholesky QR, twice: the second pass takes out what rounding left of the first.
+    // Two passes of Cholesky QR; the second removes the rounding error of the first.
     public static void Orthonormalise(float[] basis, int n, int width, int threads)
     {
         for (var pass = 0; pass < 2; pass++)
@@ -99,7 +99,7 @@ internal static class CholeskyQr
             trace += gram[(at * width) + at];
         }
 
-        // What depends on the columns before it, up to rounding, is no direction of its own: it becomes zero.
+        // A column that depends linearly on earlier ones, up to rounding, is set to zero.
         var isDependent = new bool[width];
         var factor = new double[width * width];
         for (var row = 0; row < width; row++)

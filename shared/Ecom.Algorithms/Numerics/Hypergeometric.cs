@@ -6,7 +6,7 @@ internal static class Hypergeometric
     private const double Exact = 1e-15;
     private const int MostTerms = 20_000;
 
-    /// <summary>By its series: the nearer z is to 1, the more terms.</summary>
+    /// <summary>Evaluates the power series, which needs more terms as z approaches 1.</summary>
     /// <param name="a">Any.</param>
     /// <param name="b">Any.</param>
     /// <param name="c">Not 0, −1, −2, …</param>

@@ -1,9 +1,11 @@
 namespace Ecom.Algorithms.Numerics;
 
-/// <summary>A few equations in double precision.</summary>
+/// <summary>Solves small linear systems in double precision.</summary>
 internal static class LinearSystem
 {
-    /// <summary>Gauss's elimination without exchanges, as positive definite matrices allow it. Changes both.</summary>
+    /// <summary>
+    /// Gaussian elimination without pivoting, which is safe for positive definite matrices. Overwrites both arguments.
+    /// </summary>
     /// <param name="matrix">Symmetric and positive definite.</param>
     /// <param name="right">As many values as the matrix has rows; becomes the solution.</param>
     public static double[] Solve(double[,] matrix, double[] right)

@@ -1,15 +1,15 @@
 namespace Ecom.Algorithms.Numerics;
 
-/// <summary>Counts that vary more than those of a Poisson distribution, as the demand for most products does.</summary>
+/// <summary>The negative binomial distribution, for overdispersed counts such as product demand.</summary>
 public static class NegativeBinomial
 {
-    // Of so many the single piece does not matter, and the first probabilities would be 0 in floating point.
+    // Above this mean, discreteness is negligible and the first probabilities would underflow.
     private const double MostCounted = 500;
 
     /// <summary>The least number that a count exceeds with a probability of at most 1 − p.</summary>
     /// <remarks>
-    /// Counts that vary no more than a Poisson variable, or are very many, are taken as normal: then it need not be a
-    /// whole number.
+    /// Uses a normal approximation, which need not be an integer, if the counts are not overdispersed or the mean is
+    /// large.
     /// </remarks>
     /// <param name="mean">Expected count, at least 0.</param>
     /// <param name="variance">Its variance, at least 0.</param>

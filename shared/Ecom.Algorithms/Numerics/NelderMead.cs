@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Numerics;
 
-/// <summary>Looks for the least value of a function of a few variables, without its slopes.</summary>
+/// <summary>Minimises a function of a few variables without derivatives.</summary>
 /// <remarks>Source: Nelder and Mead, "A simplex method for function minimization", The Computer Journal 1965.</remarks>
 internal sealed class NelderMead
 {
@@ -28,12 +28,12 @@ internal sealed class NelderMead
         }
     }
 
-    /// <param name="function">Any value; NaN and infinity count as the worst.</param>
+    /// <param name="function">The objective. NaN and infinity are treated as the worst value.</param>
     /// <param name="start">Where to begin; holds the best point afterwards.</param>
     /// <param name="step">First step in each direction.</param>
-    /// <param name="tolerance">Ends when the values of all corners are as near as this, against their size.</param>
+    /// <param name="tolerance">The relative spread of the simplex values at which the search stops.</param>
     /// <param name="mostCalls">Maximum number of evaluations.</param>
-    /// <returns>The least value found.</returns>
+    /// <returns>The minimum found.</returns>
     public static double Minimise(
         Func<double[], double> function, double[] start, double step, double tolerance, int mostCalls)
     {
@@ -50,7 +50,7 @@ internal sealed class NelderMead
         return search._values[0];
     }
 
-    // Puts the worst corner on the other side of all others, or nearer to them.
+    // Reflects, expands or contracts the worst vertex.
     private void Move()
     {
         var last = _corners.Length - 1;

@@ -3,7 +3,7 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Numerics;
 
-/// <summary>The right side of products, stored in panels of 32 columns so that tiles read it in order.</summary>
+/// <summary>The right operand of a matrix product, stored in panels of 32 columns for sequential access.</summary>
 /// <remarks>Row-major k × n becomes ⌈n / 32⌉ panels of k × 32, the last one padded by zeros.</remarks>
 internal sealed class PackedMatrix : IDisposable
 {

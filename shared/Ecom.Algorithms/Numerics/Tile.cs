@@ -78,7 +78,7 @@ internal static unsafe class Tile
         Add(c + (7 * cStep), c70, c71, factor);
     }
 
-    /// <summary>One row of the same: C[1 × 32] += factor · A[1 × depth] · B[depth × 32].</summary>
+    /// <summary>The single-row version: C[1 × 32] += factor · A[1 × depth] · B[depth × 32].</summary>
     public static void MultiplyAddRow(
         float* a, nint columnStep, float* b, nint bStep, float* c, int depth, float factor)
     {

@@ -18,10 +18,12 @@ internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
     /// Deterministic for a seed.
     /// </remarks>
     /// <param name="matrix">Rows × columns.</param>
-    /// <param name="rank">Values wanted; cut to the smaller side of the matrix.</param>
-    /// <param name="iterations">Passes over the matrix; 6 gives three figures and more.</param>
+    /// <param name="rank">The number of values, capped at the smaller dimension of the matrix.</param>
+    /// <param name="iterations">
+    /// The number of passes over the matrix; 6 gives at least three significant digits.
+    /// </param>
     /// <param name="seed">Seed of the start.</param>
-    /// <param name="threads">Threads; they never change the result.</param>
+    /// <param name="threads">The number of threads. It does not affect the result.</param>
     /// <param name="cancellation">Stops the computation.</param>
     public static TruncatedSvd Of(
         Interactions matrix, int rank, int iterations, int seed, int threads, CancellationToken cancellation)
@@ -42,7 +44,7 @@ internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
             basis[at] = random.NextSingle() - 0.5f;
         }
 
-        // Each is some hundred megabytes for large data: made once, used in all passes.
+        // These buffers can take hundreds of megabytes, so they are reused in all passes.
         var image = new float[basis.Length];
         var between = new float[(long)matrix.UserCount * width];
         CholeskyQr.Orthonormalise(basis, n, width, threads);
@@ -77,7 +79,7 @@ internal sealed record TruncatedSvd(float[] Values, float[] Vectors, int Length)
             }
         }
 
-        // The image is done with.
+        // Reuse the image buffer, which is no longer needed.
         var right = (long)n * length <= image.Length ? image : new float[(long)n * length];
         Array.Clear(right);
         DenseMatrix.MultiplyAdd(basis, width, turned, length, right, length, n, rank, width, 1, threads);

@@ -3,10 +3,10 @@ using System.Runtime.Intrinsics;
 
 namespace Ecom.Algorithms.Numerics;
 
-/// <summary>Products of a few short vectors that lie one after the other, their length a multiple of 16.</summary>
+/// <summary>Operations on contiguous short vectors whose length is a multiple of 16.</summary>
 internal static unsafe class Vectors
 {
-    /// <summary>Numbers of one register.</summary>
+    /// <summary>The number of floats in one register.</summary>
     public const int Lanes = 16;
 
     /// <summary>The length to which vectors are padded by zeros.</summary>

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Ecom.Algorithms.Numerics;
 
-/// <summary>How fast this machine multiplies right now: other speeds are compared with it.</summary>
+/// <summary>Measures the machine's current matrix multiplication speed, as a reference for other timings.</summary>
 public static class Yardstick
 {
     private const int Size = 1_000;

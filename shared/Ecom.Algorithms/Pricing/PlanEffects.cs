@@ -4,17 +4,16 @@ namespace Ecom.Algorithms.Pricing;
 
 /// <summary>Estimates the effect of prices and promotions on sales that many series have in common.</summary>
 /// <remarks>
-/// Least squares with a level for each series and one for each period, so that neither the usual sales of a series nor
-/// events that hit all of them are mistaken for an effect of a plan (Wooldridge, "Econometric analysis of cross section
-/// and panel data", 2010, chapter 10). The levels are removed in turn until nothing changes; a round costs observations
-/// times columns.
+/// Two-way fixed-effects least squares, so that neither a series' usual sales nor events that affect all series are
+/// attributed to a plan (Wooldridge, "Econometric analysis of cross section and panel data", 2010, chapter 10). The
+/// fixed effects are removed by alternating demeaning until convergence; a round costs observations × columns.
 /// </remarks>
 public static class PlanEffects
 {
     private const int MostRounds = 200;
     private const double Still = 1e-9;
 
-    // Share of a column's spread that is added to it, so that a column explained by the levels gets no effect.
+    // The ridge, relative to a column's sum of squares, so that a column explained by the fixed effects gets no effect.
     private const double Doubt = 1e-6;
 
     /// <summary>The effect of each column on the value.</summary>

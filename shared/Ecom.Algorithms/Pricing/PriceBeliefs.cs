@@ -1,17 +1,17 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>From the evidence of single products to what is believed of each, its category and the shop.</summary>
+/// <summary>Estimates the price elasticities of products, categories and the shop from per-product evidence.</summary>
 /// <remarks>
-/// An estimate lies between what the product, its category and the shop tell, each by its weight (empirical Bayes;
-/// Gelman and Hill, "Data analysis using regression and multilevel models", 2007, chapter 12). How much products differ
-/// is chosen by the likelihood of all. What advertising does is taken as the same for all.
+/// Each estimate is a weighted combination of the product's, the category's and the shop's evidence (empirical Bayes;
+/// Gelman and Hill, "Data analysis using regression and multilevel models", 2007, chapter 12). The variance between
+/// products is chosen by marginal likelihood. The advertising effect is shared by all products.
 /// </remarks>
 internal sealed class PriceBeliefs
 {
-    // Before anything is known: a normal good, give or take all that was ever published.
+    // The prior: an ordinary good, with a variance wide enough to cover published elasticities.
     private static readonly Belief _usual = new(-1.5, 2.25);
 
-    // Of the logarithm of what advertising does: between half and twice the demand.
+    // The prior variance of the log advertising effect, which allows from half to twice the demand.
     private const double AdvertisingVariance = 0.12;
 
     private const double UsualDifference = 0.3;
@@ -37,7 +37,7 @@ internal sealed class PriceBeliefs
         var mean = Common(all, _usual, UsualDifference).Mean;
         var difference = _differences.MaxBy(variance => all.Sum(one => Likelihood(one, mean, variance)));
 
-        // Half of it between categories, half within them.
+        // Half of the variance is between categories and half within them.
         var half = difference / 2;
         var groups = _seen.Where(one => one.Category is not null).GroupBy(one => one.Category!).ToArray();
         var shop = Common(all, _usual, difference);
@@ -53,7 +53,7 @@ internal sealed class PriceBeliefs
             OfOthers(other, half));
     }
 
-    // A product of a kind whose mean is not quite known; nor is what advertising does.
+    // Propagates the uncertainty of the group mean and the advertising effect into a product's estimate.
     private PriceResponse Of(PriceEvidence evidence, Belief kind, double difference)
     {
         var own = Estimate(evidence, kind.Mean, difference);
@@ -70,7 +70,7 @@ internal sealed class PriceBeliefs
     private PriceResponse Response(double mean, double variance, double ownShare) =>
         new(mean, Math.Sqrt(variance), ownShare) { Advertising = Math.Exp(_advertising.Mean) };
 
-    // Newton's method on advertising, each product's elasticity following it.
+    // Newton's method on the advertising effect, re-estimating each product's elasticity at every step.
     private Belief LearnAdvertising()
     {
         var (at, precision, mean) = (0.0, 1 / AdvertisingVariance, _usual.Mean);
@@ -100,7 +100,7 @@ internal sealed class PriceBeliefs
         return new Belief(at, 1 / precision);
     }
 
-    // The mean of a kind of products that differ by a variance.
+    // Estimates the mean elasticity of a group, given the variance between its products.
     private Belief Common(PriceEvidence[] members, Belief prior, double difference)
     {
         var found = prior;
@@ -109,7 +109,7 @@ internal sealed class PriceBeliefs
             var (sum, precision) = (prior.Mean / prior.Variance, 1 / prior.Variance);
             foreach (var member in members)
             {
-                // What it would say alone, and how much that tells of a kind that it differs from.
+                // The product's own estimate, and its precision as evidence for the group mean.
                 var own = Estimate(member, found.Mean, difference);
                 var weight = (1 / difference) - (own.Variance / difference / difference);
                 sum += (weight * found.Mean) + ((own.Mean - found.Mean) / difference);
@@ -130,7 +130,7 @@ internal sealed class PriceBeliefs
     private Belief Estimate(PriceEvidence evidence, double mean, double variance) =>
         Estimate(evidence, mean, variance, _advertising.Mean);
 
-    // What the evidence makes of a belief: the most likely elasticity, and the normal distribution around it.
+    // Returns the normal approximation of the posterior around the most likely elasticity.
     private static Belief Estimate(PriceEvidence evidence, double mean, double variance, double advertising)
     {
         var (at, precision) = (mean, 1 / variance);
@@ -149,7 +149,7 @@ internal sealed class PriceBeliefs
         return new Belief(at, 1 / precision);
     }
 
-    // How likely a product's sales are if elasticities lie around a mean with a variance (Laplace's approximation).
+    // The log marginal likelihood of a product's sales under a normal prior (Laplace's approximation).
     private double Likelihood(PriceEvidence evidence, double mean, double variance)
     {
         var found = Estimate(evidence, mean, variance);

@@ -1,10 +1,10 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>What the sales of one product tell about its price: the quasi-likelihood of an elasticity.</summary>
+/// <summary>The quasi-likelihood of a price elasticity, given one product's sales.</summary>
 /// <remarks>
-/// Within eight weeks the sales of a day are taken as a Poisson variable of the product's level, the traffic of the
-/// shop, the price, and whether it was promoted. Given the units of these weeks the level drops out, so that no trend
-/// of the product can pass for an effect of its price. Demand in bursts counts for as much less as it varies more.
+/// Within each eight-week block, daily sales are modelled as Poisson, depending on the product's level, shop traffic,
+/// price and promotion. Conditioning on the block's total removes the level, so a trend cannot be mistaken for a price
+/// effect. The likelihood is divided by the overdispersion.
 /// </remarks>
 internal sealed class PriceEvidence
 {
@@ -15,8 +15,8 @@ internal sealed class PriceEvidence
 
     private PriceEvidence(List<Step[]> blocks, double dispersion) => (_blocks, _dispersion) = (blocks, dispersion);
 
-    /// <param name="sales">What the product sold.</param>
-    /// <param name="traffic">How many could have bought it on the same days.</param>
+    /// <param name="sales">The product's sales.</param>
+    /// <param name="traffic">The shop's traffic on the same days.</param>
     /// <returns>Null if the price never moved while the product sold.</returns>
     public static PriceEvidence? From(PricedSales sales, ReadOnlySpan<double> traffic)
     {
@@ -28,7 +28,7 @@ internal sealed class PriceEvidence
             var steps = new SortedDictionary<(int Percent, bool IsPromoted), Step>();
             for (var day = start; day < end; day++)
             {
-                // A percent more or less is no other price.
+                // Prices are rounded to steps of one percent.
                 var key = ((int)Math.Round(100 * Math.Log(sales.Prices[day])), sales.Promoted[day]);
                 var before = steps.GetValueOrDefault(key);
                 steps[key] = new Step(
@@ -58,7 +58,7 @@ internal sealed class PriceEvidence
         return blocks.Count == 0 ? null : new PriceEvidence(blocks, Math.Max(1, spread / days));
     }
 
-    /// <summary>The log-likelihood of an elasticity and of the logarithm of what advertising does.</summary>
+    /// <summary>Returns the log-likelihood of an elasticity and a log advertising effect.</summary>
     public Likelihood At(double elasticity, double advertising)
     {
         var sum = default(Likelihood);
@@ -99,7 +99,7 @@ internal sealed class PriceEvidence
     private readonly record struct Step(double Price, double Promoted, double Units, double Traffic);
 }
 
-/// <summary>A log-likelihood with its slopes, and the negative of its second derivatives.</summary>
+/// <summary>A log-likelihood with its gradient and negative second derivatives.</summary>
 internal record struct Likelihood(
     double Value,
     double Slope,

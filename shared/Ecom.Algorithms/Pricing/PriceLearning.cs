@@ -1,9 +1,9 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>Learns how demand follows price, from all products of a shop together.</summary>
+/// <summary>Estimates price elasticities jointly for all products of a shop.</summary>
 /// <remarks>
-/// Few products change their price often enough to tell by themselves, and what a price does to the sales of the whole
-/// shop must be known to tell good days from cheap ones. So both are learnt in turn (<see cref="ShopTraffic"/>,
+/// Few products change price often enough to be estimated alone, and shop traffic must be corrected for price effects
+/// to separate busy days from discounted ones. The two are therefore estimated alternately (<see cref="ShopTraffic"/>,
 /// <see cref="PriceBeliefs"/>).
 /// </remarks>
 public sealed class PriceLearning
@@ -12,14 +12,13 @@ public sealed class PriceLearning
 
     private readonly List<PricedSales> _all = [];
 
-    /// <summary>Adds a product. The last day of every product is the same.</summary>
+    /// <summary>Adds a product. All products' series must end on the same day.</summary>
     /// <param name="productId">The product.</param>
     /// <param name="category">Its category; null if unknown.</param>
     /// <param name="units">Units of each day.</param>
     /// <param name="prices">Price of the same days over the usual one, greater than 0.</param>
     /// <param name="promoted">
-    /// Whether that was the price of a promotion, which is advertised; empty if it is not known: then what advertising
-    /// did passes for an effect of the price.
+    /// Whether each day had an advertised promotion. If empty, the advertising effect is attributed to the price.
     /// </param>
     public void Add(
         string productId,

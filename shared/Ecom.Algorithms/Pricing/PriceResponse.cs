@@ -1,26 +1,26 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>How the demand for a product follows its price.</summary>
+/// <summary>The response of a product's demand to its price.</summary>
 /// <param name="Elasticity">
 /// By how many percent demand changes when the price rises by one percent: −2 sells 2 % less.
 /// </param>
 /// <param name="Deviation">Standard deviation of the estimate.</param>
 /// <param name="OwnShare">
-/// Share of the estimate, in [0, 1], that rests on the product's own sales; the rest is from its category and shop.
+/// The share of the estimate, in [0, 1], that is based on the product's own sales. The rest comes from its category and
+/// the shop.
 /// </param>
 public sealed record PriceResponse(double Elasticity, double Deviation, double OwnShare)
 {
     /// <summary>
-    /// Demand while a product is promoted against the same price without a promotion: what advertising does. Default
-    /// 1: nothing.
+    /// The demand multiplier of advertising, relative to the same price without a promotion. Default 1.
     /// </summary>
     public double Advertising { get; init; } = 1;
 
-    /// <summary>Demand at another list price against demand at the usual one.</summary>
+    /// <summary>Returns the demand at another list price relative to that at the usual one.</summary>
     /// <param name="ratio">The other price over the usual one, greater than 0.</param>
     public double FactorAt(double ratio) => Math.Pow(ratio, Elasticity);
 
-    /// <summary>Demand at another price against demand at the usual list price.</summary>
+    /// <summary>Returns the demand at another price relative to that at the usual list price.</summary>
     /// <param name="ratio">The other price over the usual one, greater than 0.</param>
     /// <param name="isPromoted">Whether it is the price of a promotion, which is advertised.</param>
     public double FactorAt(double ratio, bool isPromoted) => FactorAt(ratio) * (isPromoted ? Advertising : 1);

@@ -1,9 +1,9 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>What <see cref="PriceLearning"/> found out about the products of a shop.</summary>
+/// <summary>The price responses that <see cref="PriceLearning"/> estimated for a shop's products.</summary>
 public sealed class PriceResponses
 {
-    // Beyond this an answer could be anything between a luxury and a bargain.
+    // An estimate with a larger standard deviation is too uncertain to use.
     private const double MostDeviation = 1;
 
     private readonly Dictionary<string, PriceResponse> _products;
@@ -16,13 +16,13 @@ public sealed class PriceResponses
         (_products, _categories, _shop) = (products, categories, shop);
     }
 
-    /// <summary>Nothing is known.</summary>
+    /// <summary>An instance without estimates.</summary>
     public static PriceResponses None { get; } = new([], [], null);
 
     /// <summary>
-    /// The estimate for a product; for one whose price never moved that of its category, or of the shop.
+    /// Returns a product's estimate, falling back to its category or the shop if its price never changed.
     /// </summary>
-    /// <returns>Null where prices moved too seldom to tell.</returns>
+    /// <returns>Null if prices changed too rarely for a reliable estimate.</returns>
     public PriceResponse? For(string productId, string? category)
     {
         var found = _products.GetValueOrDefault(productId)

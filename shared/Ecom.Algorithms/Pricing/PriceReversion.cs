@@ -3,11 +3,11 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>Forecasts a price that goes back to what is usual, follows others, and has a season.</summary>
+/// <summary>Forecasts a mean-reverting, seasonal price that also follows other prices.</summary>
 /// <remarks>
-/// The change over so many weeks is regressed on how far the price is from its mean of a quarter, on how far the price
-/// of others is from theirs, and on what it did at the same time of the last year. The ridge (Hoerl and Kennard, "Ridge
-/// regression", Technometrics 1970) shrinks towards a price that stays as it is.
+/// The change over the horizon is regressed on the price's deviation from its quarterly mean, the same deviation of the
+/// other prices, and the change at the same time last year. Ridge regression (Hoerl and Kennard, "Ridge regression",
+/// Technometrics 1970) shrinks the forecast towards no change.
 /// </remarks>
 /// <param name="others">Logarithms of the others' price in the same weeks, or empty.</param>
 public sealed class PriceReversion(double[] others) : IForecaster
@@ -16,7 +16,7 @@ public sealed class PriceReversion(double[] others) : IForecaster
     private const int Year = 52;
     private const int FewestWeeks = 8;
 
-    // Weeks that each cause is taken to have had no effect, before any are seen.
+    // The strength of each regressor's zero-effect prior, in weeks.
     private static readonly double[] _doubts = [3, 30, 30];
 
     /// <inheritdoc />

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>What one product sold at which price, day by day, the last day last.</summary>
+/// <summary>One product's daily units and prices, oldest first.</summary>
 /// <param name="ProductId">The product.</param>
 /// <param name="Category">Its category; null if unknown.</param>
 /// <param name="Units">Units of each day.</param>

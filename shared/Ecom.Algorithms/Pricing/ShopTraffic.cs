@@ -1,16 +1,16 @@
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>How many would have bought on each day had everything been at its usual price.</summary>
+/// <summary>Estimates each day's traffic as the units that would have sold at usual prices.</summary>
 /// <remarks>
-/// The sales of the whole shop tell how many came. But a promotion lifts them too, and would pass for a good day on
-/// which the promoted products sold little more than their share. So every sale counts by what the price did to it.
-/// A category's own season is that of the weeks around a day, of its other products and without promoted days.
+/// Total sales measure traffic, but promotions raise them too, which would hide the promotions' effect. Each sale is
+/// therefore divided by its estimated price effect. A category's seasonality is estimated from its other products in
+/// the surrounding weeks, excluding promoted days.
 /// </remarks>
 internal sealed class ShopTraffic
 {
     private const int DaysAround = 21;
 
-    // A category that sells little has the season of the shop: so many units of it are added at that.
+    // Pseudo-units that shrink a small category towards the shop's seasonality.
     private const double Pseudo = 20;
 
     private readonly double[] _atUsual;
@@ -18,7 +18,7 @@ internal sealed class ShopTraffic
     private readonly PriceResponses _known;
 
     /// <param name="all">All products.</param>
-    /// <param name="known">What is known of their prices so far.</param>
+    /// <param name="known">The current estimates of their price responses.</param>
     public ShopTraffic(IReadOnlyList<PricedSales> all, PriceResponses known)
     {
         _known = known;
@@ -56,7 +56,7 @@ internal sealed class ShopTraffic
             traffic[day] = _atUsual[days - 1 - day];
         }
 
-        // Before prices are known, a promotion would pass for a season.
+        // Without price estimates, a promotion would be mistaken for seasonality.
         if (one.Category is null || _known == PriceResponses.None)
         {
             return traffic;

@@ -34,7 +34,7 @@ public sealed class AlternatingLeastSquares : IRecommender
     private readonly Lazy<VectorScreen> _screen;
     private readonly ConcurrentBag<RowSolver> _solvers = [];
 
-    // items: one padded vector an item; gram: α0 YᵀY.
+    // items holds one padded vector per item; gram is α0 YᵀY.
     private AlternatingLeastSquares(string[] itemIds, AlternatingLeastSquaresOptions options, float[] items)
     {
         _itemIds = itemIds;
@@ -127,7 +127,9 @@ public sealed class AlternatingLeastSquares : IRecommender
     }
 
     /// <inheritdoc/>
-    /// <remarks>By a screen of 8-bit vectors, made at the first call: a byte for each number of the items'.</remarks>
+    /// <remarks>
+    /// Candidates are prefiltered with 8-bit quantised item vectors, which are built on the first call.
+    /// </remarks>
     public ScoredItem[] Best(History history, int count, ReadOnlySpan<int> exclude)
     {
         if (!VectorScreen.CanScreen(_length))
@@ -139,13 +141,13 @@ public sealed class AlternatingLeastSquares : IRecommender
     }
 
     /// <summary>The vector of a visitor, by one exact row solve.</summary>
-    /// <param name="history">What is known of the visitor.</param>
+    /// <param name="history">The visitor's history.</param>
     /// <returns>As many numbers as an item's vector has, zeros for an empty history.</returns>
     public float[] FoldIn(History history) => FoldInPadded(history)[.._factors];
 
     /// <inheritdoc/>
     /// <remarks>
-    /// The score is Σ w · yᵢᵀ W⁻¹ yⱼ over the history, an exact sum of one part an item (Hu et al., section 5).
+    /// The score is Σ w · yᵢᵀ W⁻¹ yⱼ over the history, so it decomposes exactly by item (Hu et al., section 5).
     /// </remarks>
     public void Contributions(History history, int item, Span<float> contributions) =>
         ContributionsOfMany(history, [item], contributions);
@@ -217,7 +219,7 @@ public sealed class AlternatingLeastSquares : IRecommender
         };
         if (options.Factors < 1)
         {
-            throw new InvalidDataException($"{options.Factors} factors.");
+            throw new InvalidDataException($"Invalid factor count {options.Factors}.");
         }
 
         var length = (long)itemIds.Length * RowSolver.Padded(options.Factors);
@@ -280,7 +282,7 @@ public sealed class AlternatingLeastSquares : IRecommender
 
     private ReadOnlySpan<float> Vector(int item) => _items.AsSpan(item * _length, _length);
 
-    // Scratch space is kept from one call to the next: pinned arrays are dear to allocate.
+    // Solvers are pooled, because their pinned arrays are expensive to allocate.
     private RowSolver Rented() => _solvers.TryTake(out var solver) ? solver : new RowSolver(_factors);
 
     private float[] FoldInPadded(History history)

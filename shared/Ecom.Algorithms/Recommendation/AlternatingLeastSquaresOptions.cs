@@ -25,14 +25,14 @@ public sealed record AlternatingLeastSquaresOptions
     public int Iterations { get; init; } = 15;
 
     /// <summary>
-    /// Conjugate gradient steps a row, 0 for an exact solution by Cholesky. Default 3, which ends at the same quality
-    /// at a fraction of the cost, since each sweep starts from the last one.
+    /// The conjugate gradient steps per row, or 0 for an exact Cholesky solution. The default of 3 reaches the same
+    /// quality at a fraction of the cost, because each sweep is warm-started.
     /// </summary>
     public int ConjugateGradientSteps { get; init; } = 3;
 
     /// <summary>Seed of the starting vectors. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
-    /// <summary>Threads to fit with; it never changes the result. Default all cores.</summary>
+    /// <summary>The number of threads. It does not affect the result. Default: all cores.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 }

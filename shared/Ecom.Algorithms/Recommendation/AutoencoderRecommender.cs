@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>A variational autoencoder at work: a history is encoded, and its reconstruction scores all items.</summary>
+/// <summary>Serves a variational autoencoder, which scores all items by reconstructing a history.</summary>
 /// <remarks>
 /// <para>Source: Liang et al., "Variational autoencoders for collaborative filtering", WWW 2018; encoder of Shenbin et
 /// al., "RecVAE", WSDM 2020. It is trained elsewhere (Ecom.Algorithms.Deep); this is the forward pass over its weights
@@ -23,7 +23,7 @@ public sealed class AutoencoderRecommender : IRecommender
     private readonly AutoencoderWeights _net;
 
     /// <param name="itemIds">Id of each item.</param>
-    /// <param name="weights">What was trained.</param>
+    /// <param name="weights">The trained weights.</param>
     /// <exception cref="ArgumentException">The shapes do not fit.</exception>
     public AutoencoderRecommender(IReadOnlyList<string> itemIds, AutoencoderWeights weights)
     {
@@ -41,7 +41,7 @@ public sealed class AutoencoderRecommender : IRecommender
     public IReadOnlyList<string> ItemIds => _itemIds;
 
     /// <summary>
-    /// The log of how many times likelier each item is than one drawn at random: above 0 when the history speaks for
+    /// Scores each item by its log-likelihood ratio against a uniformly random item; positive if the history favours
     /// it.
     /// </summary>
     /// <inheritdoc/>
@@ -58,9 +58,9 @@ public sealed class AutoencoderRecommender : IRecommender
     }
 
     /// <summary>
-    /// Integrated gradients (Sundararajan, Taly and Yan, ICML 2017) of the decoder's output on the way from no history
-    /// to this one, in four steps: nearly adds up to what the history adds to that output. What all items have in
-    /// common, the mean likelihood, is left out.
+    /// Computes integrated gradients (Sundararajan, Taly and Yan, ICML 2017) of the decoder output from the empty
+    /// history, in four steps. They approximately sum to the history's effect on that output. The normalisation shared
+    /// by all items is excluded.
     /// </summary>
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
@@ -117,7 +117,7 @@ public sealed class AutoencoderRecommender : IRecommender
 
     private ReadOnlySpan<float> Input(int item) => _net.Inputs.AsSpan(item * _net.Hidden, _net.Hidden);
 
-    // In ascending order of the items, so that the order of a history changes no bit of a sum.
+    // Items are sorted, so that the result is bit-identical for any order of the history.
     private AutoencoderPass Encode(History history)
     {
         var items = history.Items.ToArray();
@@ -142,7 +142,7 @@ public sealed class AutoencoderRecommender : IRecommender
     }
 }
 
-/// <summary>One encoding: what each layer got, what it gave, and the latent mean.</summary>
+/// <summary>One forward pass of the encoder, with each layer's input and output and the latent mean.</summary>
 internal sealed class AutoencoderPass(AutoencoderWeights net)
 {
     private readonly int _hidden = net.Hidden;
@@ -180,7 +180,9 @@ internal sealed class AutoencoderPass(AutoencoderWeights net)
         net.Mean.Apply(After(net.NormScales.Count - 1), Mean);
     }
 
-    /// <summary>Gradient of a linear function of the mean by what the first layer gets.</summary>
+    /// <summary>
+    /// Returns the gradient of a linear function of the mean with respect to the first layer's pre-activation.
+    /// </summary>
     public float[] BackToFirst(ReadOnlySpan<float> byMean)
     {
         var byAfter = new float[_hidden];
@@ -195,7 +197,7 @@ internal sealed class AutoencoderPass(AutoencoderWeights net)
                 return byBefore;
             }
 
-            // Each layer stands in the sum that every later one gets.
+            // Each layer's output is part of the input of every later layer.
             TensorPrimitives.Add(byAllLater, byBefore, byAllLater);
             byAllLater.CopyTo(byAfter, 0);
             net.Deeper[layer - 1].AddTransposed(byBefore, byAfter);
@@ -238,7 +240,7 @@ internal sealed class AutoencoderPass(AutoencoderWeights net)
 
     private static float Average(ReadOnlySpan<float> values) => TensorPrimitives.Sum(values) / values.Length;
 
-    // Of values whose mean is 0.
+    // The values must have mean 0.
     private static float Variance(ReadOnlySpan<float> values) =>
         TensorPrimitives.SumOfSquares(values) / values.Length;
 }

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>What a trained autoencoder consists of.</summary>
+/// <summary>The weights of a trained autoencoder.</summary>
 public sealed record AutoencoderWeights
 {
     /// <summary>

@@ -2,15 +2,18 @@ using System.Runtime.InteropServices;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>A model that reads histories of several kinds of behaviour: what was bought, what was only looked
-/// at.</summary>
+/// <summary>A recommender for histories with several kinds of behaviour, such as purchases and views.</summary>
 /// <remarks>
-/// <para>Entry <c>kind · items + item</c> of a history is that item in that kind of behaviour; items of the first kind
-/// are what is recommended. Each kind has a weight, 0 for one that is not read. The model within knows either one
-/// column an item, in which an item's kinds add up, or one for each kind, as in collective factorisation (Singh and
-/// Gordon, "Relational learning via collective matrix factorization", KDD 2008) and cross-occurrence: then it has
-/// learnt what a view predicts apart from what a purchase does, that of the same item included.</para>
-/// <para>Cost: that of the model within, O(history) on top. Deterministic.</para>
+/// <para>
+/// History entry <c>kind · items + item</c> denotes that item in that kind of behaviour; items of the first kind are
+/// recommended. Each kind has a weight, and 0 ignores it. The inner model has either one column per item, in which the
+/// kinds are summed, or one per item and kind, as in collective factorisation (Singh and Gordon, "Relational learning
+/// via collective matrix factorization", KDD 2008) and cross-occurrence. The latter learns separately what views and
+/// purchases predict, including for the same item.
+/// </para>
+/// <para>
+/// Cost: that of the inner model plus O(history). Deterministic.
+/// </para>
 /// </remarks>
 public sealed class BehaviourModel : IRecommender
 {
@@ -21,9 +24,9 @@ public sealed class BehaviourModel : IRecommender
     private readonly float[] _weights;
 
     /// <summary>Wraps a model.</summary>
-    /// <param name="inner">Knows the items once, or once for each kind.</param>
+    /// <param name="inner">A model with one column per item, or one per item and kind.</param>
     /// <param name="itemIds">Id of each item.</param>
-    /// <param name="weights">What one event of each kind counts in a history; at least 0.</param>
+    /// <param name="weights">The weight of one event of each kind, at least 0.</param>
     /// <exception cref="ArgumentException">The model knows another number of items, or a weight is below 0.</exception>
     public BehaviourModel(IRecommender inner, IReadOnlyList<string> itemIds, IReadOnlyList<float> weights)
     {
@@ -102,8 +105,7 @@ public sealed class BehaviourModel : IRecommender
     }
 
     /// <inheritdoc/>
-    /// <remarks>Kinds of the same item share its part by their weights where the model within adds them
-    /// up.</remarks>
+    /// <remarks>If the inner model sums the kinds, an item's contribution is split among them by weight.</remarks>
     public void Contributions(History history, int item, Span<float> contributions) =>
         ContributionsOfMany(history, [item], contributions);
 
@@ -169,7 +171,7 @@ public sealed class BehaviourModel : IRecommender
     internal static string[] ColumnIds(IReadOnlyList<string> itemIds, int kinds) =>
         [.. Enumerable.Repeat(itemIds, kinds).SelectMany(ids => ids)];
 
-    // What the model within reads, and at which of its places each entry stands: -1 for a kind without weight.
+    // Builds the inner model's history and maps each entry to its position there, or to -1 if its kind has no weight.
     private (List<int> Items, List<float> Weights, int[] Places) Read(History history)
     {
         history.Check(_itemIds.Length * _weights.Length);

@@ -2,14 +2,14 @@ using System.Collections;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>The best items so far, best first, while items come in ascending order.</summary>
+/// <summary>Collects the top items, best first, from items offered in ascending order.</summary>
 internal struct BestItems
 {
     private readonly ScoredItem[] _items;
     private readonly BitArray? _excluded;
     private int _count;
 
-    /// <summary>Begins with none.</summary>
+    /// <summary>Creates an empty collection.</summary>
     /// <param name="room">Maximum number to keep.</param>
     /// <param name="floor">Only scores strictly greater are kept.</param>
     /// <param name="itemCount">How many items there are.</param>
@@ -21,10 +21,10 @@ internal struct BestItems
         Threshold = floor;
     }
 
-    /// <summary>What a score must exceed to be kept.</summary>
+    /// <summary>The score that an item must exceed to be included.</summary>
     public float Threshold { get; private set; }
 
-    // Of equal scores the earlier item is in and stays before.
+    // On a tie, the earlier item ranks first.
     public void Offer(int item, float score)
     {
         if (!(score > Threshold) || _excluded?[item] == true)

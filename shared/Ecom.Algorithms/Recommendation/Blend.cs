@@ -3,14 +3,20 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Several models that speak with one voice: the weighted sum of their standardised scores.</summary>
+/// <summary>An ensemble that scores items by the weighted sum of its members' standardised scores.</summary>
 /// <remarks>
-/// <para>Each member's scores of a visitor are divided by their standard deviation over all items, so that members of
-/// different scale can be added; a mean would move all items alike and is left where it is. The weights are learnt on
-/// held-out data by <see cref="Tuning.BlendWeights"/>.</para>
-/// <para>A history that has an order fades: an item counts <c>recency</c> times as much as the next newer one. Whoever
-/// has no history gets what the members say to everybody.</para>
-/// <para>Contributions are the members' own, so reasons are exact where theirs are.</para>
+/// <para>
+/// Each member's scores for a visitor are divided by their standard deviation over all items, so that different scales
+/// can be added. They are not centred, which would not change the ranking. The weights are learned on held-out data by
+/// <see cref="Tuning.BlendWeights"/>.
+/// </para>
+/// <para>
+/// Ordered histories decay: an item counts <c>recency</c> times as much as the next newer one. Visitors without a
+/// history get the members' non-personalised scores.
+/// </para>
+/// <para>
+/// Contributions come from the members, so they are exact where the members' are.
+/// </para>
 /// </remarks>
 public sealed class Blend : IRecommender
 {
@@ -54,7 +60,7 @@ public sealed class Blend : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    /// <summary>The members, by their weight's place.</summary>
+    /// <summary>The members, in the order of their weights.</summary>
     public IReadOnlyList<IRecommender> Members => _members;
 
     /// <summary>Weight of each member.</summary>
@@ -79,7 +85,7 @@ public sealed class Blend : IRecommender
     {
         ArgumentNullException.ThrowIfNull(histories);
         var (items, faded) = (_itemIds.Length, histories.Fade(_recency));
-        // Megabytes for large catalogues, thousands of times: rented, or the collector lags behind by gigabytes.
+        // This buffer can be megabytes and is needed thousands of times, so it is pooled to limit garbage.
         var rented = ArrayPool<float>.Shared.Rent(users.Length * items);
         var own = rented.AsSpan(0, users.Length * items);
         scores.Clear();

@@ -1,14 +1,18 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>"Also bought": items that are taken together more often than by chance, with the counts as
-/// evidence.</summary>
+/// <summary>Recommends items that are bought together more often than by chance, with the counts as evidence.</summary>
 /// <remarks>
-/// <para>Sources: Linden, Smith and York, "Amazon.com recommendations", IEEE Internet Computing 2003; log-likelihood
-/// ratio after Dunning 1993. Only pairs with a lift above 1 count.</para>
-/// <para>Score of an item: Σ over the history of weight · measure. Cost: fit O(Σ d²) for baskets of d items; memory
-/// items · neighbours · 12 bytes; score O(history · neighbours). Deterministic.</para>
-/// <para>Degenerate cases: baskets of one item teach nothing beyond counts; an item without partners says
-/// nothing.</para>
+/// <para>
+/// Sources: Linden, Smith and York, "Amazon.com recommendations", IEEE Internet Computing 2003; log-likelihood ratio
+/// after Dunning 1993. Only pairs with a lift above 1 count.
+/// </para>
+/// <para>
+/// Score of an item: Σ over the history of weight · measure. Cost: fit O(Σ d²) for baskets of d items; memory items ·
+/// neighbours · 12 bytes; score O(history · neighbours). Deterministic.
+/// </para>
+/// <para>
+/// Single-item baskets affect only the item counts, and an item without partners contributes no scores.
+/// </para>
 /// </remarks>
 public sealed class CoPurchase : IRecommender
 {
@@ -38,7 +42,7 @@ public sealed class CoPurchase : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    /// <summary>What the counts are of.</summary>
+    /// <summary>The unit in which pairs are counted.</summary>
     public PurchaseUnit Unit { get; }
 
     /// <summary>Counts pairs.</summary>
@@ -69,8 +73,8 @@ public sealed class CoPurchase : IRecommender
     }
 
     /// <summary>The counts of a pair, or null when the second is not a partner of the first.</summary>
-    /// <param name="item">The item that is the reason.</param>
-    /// <param name="other">The item that is proposed.</param>
+    /// <param name="item">The source item.</param>
+    /// <param name="other">The recommended item.</param>
     public PairEvidence? Evidence(int item, int other)
     {
         var together = (int)_together.Value(item, other);
@@ -170,7 +174,7 @@ public sealed class CoPurchase : IRecommender
         return (NeighbourRows.Of(partners), NeighbourRows.Of(together));
     }
 
-    // Fills the counts of an item's partners and answers who they are, ascending.
+    // Fills in the co-occurrence counts of an item's partners and returns the partners in ascending order.
     private static List<int> CountPairs(int item, Interactions units, Interactions byItem, int[] pairs)
     {
         var others = new List<int>();
@@ -208,33 +212,33 @@ public sealed class CoPurchase : IRecommender
 /// <summary>Settings of <see cref="CoPurchase"/>.</summary>
 public sealed record CoPurchaseOptions
 {
-    /// <summary>What the rows of the data are. Default baskets.</summary>
+    /// <summary>The unit that each row represents. Default: baskets.</summary>
     public PurchaseUnit Unit { get; init; } = PurchaseUnit.Basket;
 
     /// <summary>How partners are ranked. Default cosine.</summary>
     public CoPurchaseMeasure Measure { get; init; } = CoPurchaseMeasure.Cosine;
 
-    /// <summary>A pair must have been taken together so often, at least 1. Default 2.</summary>
+    /// <summary>The minimum number of co-purchases per pair, at least 1. Default 2.</summary>
     public int LeastTogether { get; init; } = 2;
 
     /// <summary>Partners kept for each item, at least 1. Default 100.</summary>
     public int Neighbours { get; init; } = 100;
 }
 
-/// <summary>By what the partners of an item are ranked.</summary>
+/// <summary>The measure that ranks an item's partners.</summary>
 public enum CoPurchaseMeasure
 {
-    /// <summary>The share of baskets with the item that hold the other: favours what sells anyway.</summary>
+    /// <summary>The share of the item's baskets that contain the other item, which favours best sellers.</summary>
     Confidence,
 
-    /// <summary>Confidence over the root of the other's popularity (a cosine): between the two.</summary>
+    /// <summary>The cosine, which discounts confidence by the square root of the other item's popularity.</summary>
     Cosine,
 
-    /// <summary>Log-likelihood ratio: how surely the two belong together.</summary>
+    /// <summary>The log-likelihood ratio, which measures the significance of the association.</summary>
     LogLikelihood,
 }
 
-/// <summary>What "together" means.</summary>
+/// <summary>The scope within which items count as bought together.</summary>
 public enum PurchaseUnit
 {
     /// <summary>Strict: in the same basket.</summary>

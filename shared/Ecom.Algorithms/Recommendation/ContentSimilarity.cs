@@ -1,15 +1,23 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Items alike by what they are: brand, category, price band, words of the name. Knows items that nobody has
-/// touched.</summary>
+/// <summary>
+/// Recommends items with a similar brand, category, price band and name. It also covers items without interactions.
+/// </summary>
 /// <remarks>
-/// <para>Source: Salton and Buckley, "Term-weighting approaches in automatic text retrieval", 1988; content-based
-/// profiles after Pazzani and Billsus, 2007.</para>
-/// <para>An item is the vector of its attributes, weight · idf, of length 1. Score of item j: Σ over the history of
-/// weight · cosine(h, j), so that the parts are exact reasons.</para>
-/// <para>Cost: fit O(entries); memory 16 bytes per entry; score O(history attributes · items that share one).
-/// Deterministic.</para>
-/// <para>Degenerate cases: an item without attributes is like none; an attribute of every item says nothing.</para>
+/// <para>
+/// Source: Salton and Buckley, "Term-weighting approaches in automatic text retrieval", 1988; content-based profiles
+/// after Pazzani and Billsus, 2007.
+/// </para>
+/// <para>
+/// An item is the unit-length vector of its attributes' weight · idf. The score of item j is Σ weight · cosine(h, j)
+/// over the history, so contributions are exact.
+/// </para>
+/// <para>
+/// Cost: fit O(entries); memory 16 bytes per entry; score O(history attributes · items that share one). Deterministic.
+/// </para>
+/// <para>
+/// An item without attributes is similar to none, and an attribute shared by all items has no effect.
+/// </para>
 /// </remarks>
 public sealed class ContentSimilarity : IRecommender
 {
@@ -34,8 +42,8 @@ public sealed class ContentSimilarity : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    /// <summary>Weighs the attributes.</summary>
-    /// <param name="attributes">Items × attributes: how much an item has of each.</param>
+    /// <summary>Builds the IDF-weighted attribute vectors.</summary>
+    /// <param name="attributes">The attribute weights, items × attributes.</param>
     /// <param name="itemIds">Id of each item.</param>
     public static ContentSimilarity Fit(Interactions attributes, IReadOnlyList<string> itemIds)
     {
@@ -132,7 +140,7 @@ public sealed class ContentSimilarity : IRecommender
         }
     }
 
-    // Both rows ascend: one pass over the two.
+    // Both rows are sorted, so one merge pass is enough.
     private float Cosine(int one, int other)
     {
         var (left, right) = (_vectors.Starts[one], _vectors.Starts[other]);

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>The numbers of a matrix that decide what a fit on it costs.</summary>
+/// <summary>The size statistics of a matrix that determine the cost of training on it.</summary>
 public sealed record DataShape
 {
     /// <summary>Rows.</summary>

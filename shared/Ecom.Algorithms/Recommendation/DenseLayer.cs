@@ -45,7 +45,7 @@ public sealed class DenseLayer
         }
     }
 
-    // x += Wᵀ y: what a change of y's makes of the inputs.
+    // x += Wᵀ y, which backpropagates a gradient to the inputs.
     internal void AddTransposed(ReadOnlySpan<float> y, Span<float> x)
     {
         for (var output = 0; output < y.Length; output++)

@@ -2,31 +2,32 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>
-/// Re-ranks one visitor's candidates, so that a list is not only what everybody is shown, nor more and more of the
-/// same.
-/// </summary>
+/// <summary>Re-ranks a visitor's candidates to reduce popularity bias and redundancy.</summary>
 /// <remarks>
-/// <para>Positions are filled one after the other with the candidate of greatest worth: its relevance, plus a reward
-/// for its kind that fades with each product of that kind chosen before, less its likeness to the most similar product
-/// chosen before. Rewards by kind: Santos, Macdonald, Ounis, "Exploiting query reformulations for web search result
-/// diversification" (xQuAD), WWW 2010, with popular and other products as the two kinds as in Abdollahpouri, Burke,
-/// Mobasher, "Managing popularity bias in recommender systems with personalized re-ranking", FLAIRS 2019. Likeness:
-/// Carbonell, Goldstein, "The use of MMR", SIGIR 1998.</para>
-/// <para>Reward and likeness are measured in standard deviations of the candidates' relevance, so that a strength means
-/// the same for every model. The first position is always the most relevant candidate.</para>
-/// <para>O(1) a comparison, O(positions × candidates) a list; deterministic, of equal worth the earlier candidate
-/// wins.</para>
+/// <para>
+/// Positions are filled greedily by utility: relevance, plus a group reward that decays with each product already
+/// chosen from that group, minus the similarity to the most similar chosen product. Group rewards: Santos, Macdonald,
+/// Ounis, "Exploiting query reformulations for web search result diversification" (xQuAD), WWW 2010, with popular and
+/// other products as the groups, as in Abdollahpouri, Burke, Mobasher, "Managing popularity bias in recommender systems
+/// with personalized re-ranking", FLAIRS 2019. Similarity: Carbonell, Goldstein, "The use of MMR", SIGIR 1998.
+/// </para>
+/// <para>
+/// Reward and penalty are measured in standard deviations of the candidates' relevance, so a strength means the same
+/// for every model. The first position is always the most relevant candidate.
+/// </para>
+/// <para>
+/// O(positions × candidates) per list. Deterministic; the earlier candidate wins a tie.
+/// </para>
 /// </remarks>
 public struct Diversity
 {
-    /// <summary>The strength that was chosen on validation data, 0.5: costs hardly any relevance.</summary>
+    /// <summary>The default strength, chosen on validation data, which costs almost no relevance.</summary>
     public const double DefaultStrength = 0.5;
 
-    /// <summary>Candidates of a list that are worth re-ranking: later ones are rarely relevant.</summary>
+    /// <summary>The number of top candidates to re-rank. Later ones are rarely relevant.</summary>
     public const int Pool = 100;
 
-    /// <summary>Products that are popular: the fewest that together have this share of what is wanted.</summary>
+    /// <summary>Popular products are the smallest set that accounts for this share of total popularity.</summary>
     public const double PopularShare = 0.7;
 
     // At full strength, in standard deviations; the ratio of the two was chosen on validation data.
@@ -54,14 +55,14 @@ public struct Diversity
         _rewardOfPopular = _rewardOfOthers = scale * Reward;
     }
 
-    /// <summary>What a candidate is worth at the next position.</summary>
+    /// <summary>Returns a candidate's utility at the next position.</summary>
     /// <param name="relevance">Higher is better.</param>
     /// <param name="isPopular">Whether it is one of the few most popular products.</param>
-    /// <param name="likeness">Likeness to the most similar product chosen before, 0 to 1.</param>
+    /// <param name="likeness">The similarity to the most similar product already chosen, 0 to 1.</param>
     public readonly float Worth(float relevance, bool isPopular, float likeness) =>
         relevance + (isPopular ? _rewardOfPopular : _rewardOfOthers) - (_priceOfLikeness * likeness);
 
-    /// <summary>Notes that a product was chosen for the next position.</summary>
+    /// <summary>Records that a product was chosen for the next position.</summary>
     public void Take(bool isPopular)
     {
         if (isPopular)
@@ -79,8 +80,8 @@ public struct Diversity
         relevance.IsEmpty ? 0 : TensorPrimitives.StdDev(relevance);
 
     /// <summary>Which products are popular.</summary>
-    /// <param name="wanted">How much each product is wanted, at least 0.</param>
-    /// <returns>One entry per product; of equal ones at the border the earlier.</returns>
+    /// <param name="wanted">Each product's popularity, at least 0.</param>
+    /// <returns>One flag per product. Ties at the cutoff go to the earlier product.</returns>
     public static bool[] PopularOf(ReadOnlySpan<float> wanted)
     {
         var order = new int[wanted.Length];
@@ -109,7 +110,7 @@ public struct Diversity
     /// <param name="isPopular">One entry per item of the catalogue.</param>
     /// <param name="strength">0 to 1.</param>
     /// <param name="count">Maximum number.</param>
-    /// <param name="likeness">Likeness of two items, 0 to 1; null if nothing is known of them.</param>
+    /// <param name="likeness">Returns the similarity of two items, 0 to 1; null if it is unknown.</param>
     /// <returns>Items, best first.</returns>
     public static int[] Rank(
         ReadOnlySpan<ScoredItem> candidates,

@@ -8,8 +8,7 @@ namespace Ecom.Algorithms.Recommendation;
 internal static class GradientStep
 {
     /// <summary>
-    /// Both at once, each from the other as it was: left = keep · left + step · right, right = keep · right + step ·
-    /// left.
+    /// Updates both vectors simultaneously: left = keep · left + step · right, right = keep · right + step · left.
     /// </summary>
     public static void Pair(Span<float> left, Span<float> right, float step, float keep)
     {

@@ -1,8 +1,9 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>What is known of a visitor: distinct items with weights, the newest last.</summary>
-/// <remarks>A weight says how much an item tells: its kind of event and its recency. Models that know no order
-/// ignore it.</remarks>
+/// <summary>A visitor's distinct items with their weights, newest last.</summary>
+/// <remarks>
+/// A weight reflects the kind and recency of the interaction. Models that are not sequential ignore the order.
+/// </remarks>
 public readonly ref struct History
 {
     private History(ReadOnlySpan<int> items, ReadOnlySpan<float> weights)
@@ -11,7 +12,7 @@ public readonly ref struct History
         Weights = weights;
     }
 
-    /// <summary>Nothing is known.</summary>
+    /// <summary>The empty history.</summary>
     public static History Empty => default;
 
     /// <summary>Distinct items, the newest last.</summary>
@@ -23,13 +24,13 @@ public readonly ref struct History
     /// <summary>Number of items.</summary>
     public int Length => Items.Length;
 
-    /// <summary>Items that weigh 1 each; of a repeated one only the newest counts.</summary>
+    /// <summary>Creates a history with unit weights. Only the newest occurrence of an item is retained.</summary>
     public static implicit operator History(ReadOnlySpan<int> items) => Of(items);
 
-    /// <summary>Items that weigh 1 each; of a repeated one only the newest counts.</summary>
+    /// <summary>Creates a history with unit weights. Only the newest occurrence of an item is retained.</summary>
     public static implicit operator History(int[] items) => Of(items);
 
-    /// <summary>Items with weights; of a repeated one only the newest counts, with its largest weight.</summary>
+    /// <summary>Creates a weighted history. A repeated item gets its newest position and its largest weight.</summary>
     /// <param name="items">Items, the newest last.</param>
     /// <param name="weights">Weight of each, finite and greater than 0; empty means 1 each.</param>
     /// <exception cref="ArgumentException">Lengths differ, or a weight is not above 0.</exception>
@@ -69,12 +70,13 @@ public readonly ref struct History
     /// <summary>Items that are known to be distinct, in time order.</summary>
     internal static History OfDistinct(ReadOnlySpan<int> items, ReadOnlySpan<float> weights) => new(items, weights);
 
-    /// <summary>The row of a matrix, whose items are distinct by nature.</summary>
+    /// <summary>Creates a history from a matrix row.</summary>
     public static History Of(Interactions interactions, int user) =>
         new(interactions.ItemsOf(user), interactions.WeightsOf(user));
 
-    /// <summary>The same, where each item counts <paramref name="recency"/> times as much as the next newer
-    /// one.</summary>
+    /// <summary>
+    /// Returns a copy in which each item counts <paramref name="recency"/> times as much as the next newer one.
+    /// </summary>
     internal History Fade(float recency)
     {
         if (recency >= 1 || Length < 2)
@@ -86,7 +88,7 @@ public readonly ref struct History
         var fade = 1f;
         for (var at = weights.Length - 2; at >= 0; at--)
         {
-            // Never quite nothing: a weight must stay above 0.
+            // Weights must stay above 0.
             fade = Math.Max(fade * recency, 1e-6f);
             weights[at] *= fade;
         }
@@ -94,7 +96,7 @@ public readonly ref struct History
         return new History(Items, weights);
     }
 
-    /// <exception cref="ArgumentOutOfRangeException">An item lies outside of a model.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">An item index is outside the model's range.</exception>
     internal void Check(int itemCount)
     {
         foreach (var item in Items)

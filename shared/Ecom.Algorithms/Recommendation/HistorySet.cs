@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>The histories of many users: what a model may know of each.</summary>
+/// <summary>The histories of many users.</summary>
 public sealed class HistorySet
 {
     private readonly int[] _starts;
@@ -21,10 +21,10 @@ public sealed class HistorySet
     /// <summary>Number of users.</summary>
     public int Count => _starts.Length - 1;
 
-    /// <summary>Whether the items of a history stand in time order, the newest last.</summary>
+    /// <summary>Whether each history is in chronological order, newest last.</summary>
     public bool IsOrdered { get; }
 
-    /// <summary>Histories without order, one a row.</summary>
+    /// <summary>Creates unordered histories, one per matrix row.</summary>
     public static HistorySet Of(Interactions interactions)
     {
         ArgumentNullException.ThrowIfNull(interactions);
@@ -35,7 +35,9 @@ public sealed class HistorySet
     internal static HistorySet OfRows(int[] starts, int[] items, float[] weights) =>
         new(starts, items, weights, isOrdered: false);
 
-    /// <summary>Histories in time order; of a repeated item the newest stays, with the sum of its weights.</summary>
+    /// <summary>
+    /// Creates chronological histories. A repeated item gets its newest position and the sum of its weights.
+    /// </summary>
     /// <param name="users">Number of users.</param>
     /// <param name="events">User, item and weight of each event by ascending time.</param>
     public static HistorySet InOrder(int users, IReadOnlyList<(int User, int Item, float Weight)> events)

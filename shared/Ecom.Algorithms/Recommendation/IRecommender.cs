@@ -1,10 +1,9 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>A trained model that scores items for whoever has a history of items, known or anonymous.</summary>
+/// <summary>A trained model that scores items for any visitor with a history, known or anonymous.</summary>
 /// <remarks>
-/// Immutable and safe for concurrent use. Items are indexes into <see cref="ItemIds"/>. An item with a score of 0 or
-/// less is not recommended: the model has nothing that speaks for it. Lists are made by
-/// <see cref="Recommending"/>.
+/// Immutable and thread-safe. Items are indexes into <see cref="ItemIds"/>. Items with a score of 0 or less are not
+/// recommended. Lists are built by <see cref="Recommending"/>.
 /// </remarks>
 public interface IRecommender
 {
@@ -16,15 +15,16 @@ public interface IRecommender
 
     /// <summary>Scores every item for a history.</summary>
     /// <param name="history">Items, each in [0, items). Empty gives zeros from a personal model.</param>
-    /// <param name="scores">Filled with one score an item; its length is the number of items.</param>
+    /// <param name="scores">Receives one score per item.</param>
     /// <exception cref="ArgumentOutOfRangeException">The history holds an unknown item.</exception>
     void Score(History history, Span<float> scores);
 
-    /// <summary>Scores every item for several users: the same numbers up to rounding, at a fraction of the cost for
-    /// models of vectors.</summary>
-    /// <param name="histories">What is known of users.</param>
-    /// <param name="users">Which of them.</param>
-    /// <param name="scores">One row of scores a user.</param>
+    /// <summary>
+    /// Scores every item for several users. Results are equal up to rounding, and much faster for embedding models.
+    /// </summary>
+    /// <param name="histories">The users' histories.</param>
+    /// <param name="users">The users to score.</param>
+    /// <param name="scores">Receives one row of scores per user.</param>
     void ScoreMany(HistorySet histories, ReadOnlySpan<int> users, Span<float> scores)
     {
         ArgumentNullException.ThrowIfNull(histories);
@@ -35,26 +35,25 @@ public interface IRecommender
         }
     }
 
-    /// <summary>The items with the best scores: what <see cref="Score"/> and a selection give, in less time where a
-    /// model knows a shorter way.</summary>
+    /// <summary>Returns the top items by <see cref="Score"/>. Models may override this with a faster search.</summary>
     /// <param name="history">Items, each in [0, items).</param>
     /// <param name="count">Maximum number, at least 0; fewer when fewer have a score above 0.</param>
-    /// <param name="exclude">Items never to answer; the history is not excluded by itself.</param>
+    /// <param name="exclude">The items to exclude. The history is not excluded automatically.</param>
     /// <returns>Best first, equal scores by ascending item.</returns>
     ScoredItem[] Best(History history, int count, ReadOnlySpan<int> exclude) =>
         TopItems.Of(this, history, count, exclude);
 
-    /// <summary>What each item of the history adds to the score of one item: the reason for it.</summary>
+    /// <summary>Computes each history item's contribution to the score of one item.</summary>
     /// <param name="history">Items, each in [0, items).</param>
     /// <param name="item">The item that is to be explained.</param>
     /// <param name="contributions">Filled with one value per history item; a linear model's add up to the
     /// score.</param>
     void Contributions(History history, int item, Span<float> contributions);
 
-    /// <summary>The same for several items at once: what they have in common is computed once.</summary>
+    /// <summary>Computes the contributions for several items, sharing common work.</summary>
     /// <param name="history">Items, each in [0, items).</param>
     /// <param name="items">The items that are to be explained, each once.</param>
-    /// <param name="contributions">One row of history items for each of them.</param>
+    /// <param name="contributions">Receives one row of contributions per item.</param>
     void ContributionsOfMany(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         for (var at = 0; at < items.Length; at++)
@@ -65,7 +64,7 @@ public interface IRecommender
 
     /// <summary>How similar every item is to one.</summary>
     /// <param name="item">The item, in [0, items).</param>
-    /// <param name="scores">Filled with one similarity an item; 0 or less is not similar.</param>
+    /// <param name="scores">Receives one similarity per item; 0 or less means not similar.</param>
     void Similar(int item, Span<float> scores);
 
     /// <summary>Writes what <see cref="RecommenderFormat"/> needs besides kind and ids to restore the model.</summary>

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Translates ids (strings) to dense indexes and back, at the edge of the algorithms.</summary>
+/// <summary>Maps string ids to dense indexes and back.</summary>
 /// <remarks>Indexes are given in the order of first appearance, from 0. Ids are compared ordinally.</remarks>
 public sealed class IdIndex
 {
@@ -10,7 +10,7 @@ public sealed class IdIndex
     /// <summary>Every id; its position is its index.</summary>
     public IReadOnlyList<string> Ids => _ids;
 
-    /// <summary>How many ids there are.</summary>
+    /// <summary>The number of ids.</summary>
     public int Count => _ids.Count;
 
     /// <summary>An index that holds <paramref name="ids"/> in their order.</summary>

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>A sparse matrix, users × items, of non-negative weights: who did how much with what.</summary>
+/// <summary>A sparse users × items matrix of non-negative interaction weights.</summary>
 /// <remarks>
 /// Compressed sparse rows: the items of user u lie in <c>Items[Starts[u]..Starts[u + 1]]</c>, ascending and distinct,
 /// with their weights in <see cref="Weights"/>. 8 bytes per entry.
@@ -79,7 +79,7 @@ public sealed class Interactions
     /// <summary>The weights of one user, in the order of <see cref="ItemsOf"/>.</summary>
     public ReadOnlySpan<float> WeightsOf(int user) => Weights.AsSpan(Starts[user], Starts[user + 1] - Starts[user]);
 
-    /// <summary>The same entries as items × users. O(entries).</summary>
+    /// <summary>Returns the items × users transpose. O(entries).</summary>
     public Interactions Transpose()
     {
         var starts = new int[ItemCount + 1];
@@ -124,8 +124,10 @@ public sealed class Interactions
         return sums;
     }
 
-    /// <summary>The same entries with other weights.</summary>
-    /// <param name="weight">From row, column and weight to the new weight, finite and not negative.</param>
+    /// <summary>Returns a matrix with the same entries and new weights.</summary>
+    /// <param name="weight">
+    /// Maps a row, column and weight to the new weight, which must be finite and not negative.
+    /// </param>
     public Interactions Reweigh(Func<int, int, float, float> weight)
     {
         ArgumentNullException.ThrowIfNull(weight);

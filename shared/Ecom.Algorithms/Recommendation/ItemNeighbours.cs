@@ -1,15 +1,15 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>How much a user says about the likeness of two items.</summary>
+/// <summary>The weighting scheme for item similarity.</summary>
 public enum NeighbourWeighting
 {
     /// <summary>Cosine of the plain weights.</summary>
     Cosine,
 
-    /// <summary>Cosine after tf-idf: users of many items say less.</summary>
+    /// <summary>Cosine after tf-idf, which down-weights users with many items.</summary>
     TfIdf,
 
-    /// <summary>Okapi BM25 with k1 = 100, b = 0.8: as tf-idf, and items of many users say less; not a cosine.</summary>
+    /// <summary>Okapi BM25 with k1 = 100, b = 0.8, which also down-weights popular items. It is not a cosine.</summary>
     Bm25,
 }
 
@@ -22,14 +22,16 @@ public sealed record ItemNeighboursOptions
     /// <summary>Neighbours kept for each item, at least 1. Default 100.</summary>
     public int Neighbours { get; init; } = 100;
 
-    /// <summary>Added to the denominator of a cosine; damps what rests on few users. 0 is off. Default 0.</summary>
+    /// <summary>
+    /// A term added to the cosine's denominator to damp similarities based on few users. Default 0, which disables it.
+    /// </summary>
     public double Shrinkage { get; init; }
 
-    /// <summary>Threads to fit with; it never changes the result. Default all cores.</summary>
+    /// <summary>The number of threads. It does not affect the result. Default: all cores.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 }
 
-/// <summary>Item-to-item collaborative filtering: items are alike that the same users took up.</summary>
+/// <summary>Item-to-item collaborative filtering: items are similar if the same users interacted with them.</summary>
 /// <remarks>
 /// <para>Source: Sarwar et al., "Item-based collaborative filtering recommendation algorithms", WWW 2001; the
 /// weightings as in Ben Frederickson's implicit.</para>
@@ -75,7 +77,7 @@ public static class ItemNeighbours
             KindName, ids, byItem, weighed, scale, options.Neighbours, options.Threads, cancellation);
     }
 
-    // A user of every item says nothing: its idf is 0, and so are its weights.
+    // A user who has every item gets an idf of 0, and therefore no weight.
     private static float Idf(Interactions interactions, int user) => MathF.Max(
         0, MathF.Log(interactions.ItemCount) - MathF.Log(1 + interactions.ItemsOf(user).Length));
 

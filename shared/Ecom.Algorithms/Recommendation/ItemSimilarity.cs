@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>A sparse matrix of item-to-item weights as a recommender: what neighbourhood methods learn.</summary>
+/// <summary>A recommender backed by the sparse item-to-item matrix that neighbourhood methods learn.</summary>
 /// <remarks>
 /// <para>Score of item j for a history H: the sum over h in H of weight(h) · sim(h, j), j among the neighbours of h.
 /// Made by <see cref="ItemNeighbours"/> and <see cref="RandomWalk"/>.</para>
@@ -74,14 +74,14 @@ public sealed class ItemSimilarity : IRecommender
         return new ItemSimilarity(kind, itemIds, starts, neighbours, similarities);
     }
 
-    /// <summary>The neighbours of every item by what the users of both say.</summary>
+    /// <summary>Computes every item's neighbours from the users that they share.</summary>
     /// <param name="kind">Name of the method.</param>
     /// <param name="itemIds">Id of each item.</param>
-    /// <param name="left">Items × users: what a user says of the source item.</param>
-    /// <param name="right">Users × items: what the user says of the target item.</param>
-    /// <param name="scale">From source, target and the sum over users of left · right to the similarity.</param>
+    /// <param name="left">The items × users weights of the source items.</param>
+    /// <param name="right">The users × items weights of the target items.</param>
+    /// <param name="scale">Maps a source, a target and the sum of left · right over users to their similarity.</param>
     /// <param name="neighbours">Targets kept for each source.</param>
-    /// <param name="threads">Threads; they never change the result.</param>
+    /// <param name="threads">The number of threads. It does not affect the result.</param>
     /// <param name="cancellation">Stops the fit.</param>
     internal static ItemSimilarity Fit(
         string kind,
@@ -131,7 +131,7 @@ public sealed class ItemSimilarity : IRecommender
     }
 }
 
-/// <summary>Sums of one source item; all zero between two sources.</summary>
+/// <summary>Accumulates the similarities of one source item, and is reset between sources.</summary>
 internal sealed class SimilaritySums(int items)
 {
     private readonly float[] _sums = new float[items];
@@ -150,7 +150,7 @@ internal sealed class SimilaritySums(int items)
             var values = right.WeightsOf(users[u]);
             for (var at = 0; at < targets.Length; at++)
             {
-                // A sum stays 0 as long as its users weigh nothing.
+                // A sum can remain 0 if its users have zero weight, so visited targets are tracked separately.
                 ref var sum = ref _sums[targets[at]];
                 if (sum == 0 && !_isTouched[targets[at]])
                 {

@@ -15,11 +15,11 @@ public sealed record LinearAutoencoderOptions
     /// </summary>
     public float Dropout { get; init; }
 
-    /// <summary>Threads to fit with; it never changes the result. Default all cores.</summary>
+    /// <summary>The number of threads. It does not affect the result. Default: all cores.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 }
 
-/// <summary>EASE: the item-to-item matrix with a zero diagonal that best rebuilds every history.</summary>
+/// <summary>EASE: the item-to-item matrix with a zero diagonal that best reconstructs every history.</summary>
 /// <remarks>
 /// <para>Source: Steck, "Embarrassingly shallow autoencoders for sparse data", WWW 2019; B = I − P diag(1 / diag P), P
 /// = (XᵀX + λI)⁻¹. The dropout term: Steck, "Autoencoders that don't overfit towards the identity", NeurIPS
@@ -35,7 +35,7 @@ public sealed class LinearAutoencoder : IRecommender
     private readonly string[] _itemIds;
     private readonly float[] _weights;
 
-    // weights: what the history item of each row adds to the item of each column.
+    // weights[i, j] is the contribution of history item i to the score of item j.
     private LinearAutoencoder(string[] itemIds, float[] weights)
     {
         _itemIds = itemIds;
@@ -121,7 +121,7 @@ public sealed class LinearAutoencoder : IRecommender
     internal static LinearAutoencoder ReadBody(BinaryReader reader, string[] itemIds) =>
         new(itemIds, RecommenderFormat.ReadArray<float>(reader, (long)itemIds.Length * itemIds.Length));
 
-    // XᵀX, each row by itself: for the users of the item, add their rows.
+    // Computes each row of XᵀX independently, by summing the rows of the item's users.
     private static float[] Gram(Interactions interactions, int threads, CancellationToken cancellation)
     {
         var n = interactions.ItemCount;

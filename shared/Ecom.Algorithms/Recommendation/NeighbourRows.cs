@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>For each item a few others with a value: the sparse matrix that neighbourhood models keep.</summary>
+/// <summary>A sparse matrix with each item's top neighbours and their values.</summary>
 /// <remarks>Row i lies at <c>starts[i]..starts[i + 1]</c>, best first. 8 bytes per entry.</remarks>
 internal sealed class NeighbourRows
 {

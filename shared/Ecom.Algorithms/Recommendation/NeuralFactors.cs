@@ -2,14 +2,18 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Neural collaborative filtering at work: a learned function of a history and an item.</summary>
+/// <summary>Serves a neural collaborative filtering model, which scores an item given a history.</summary>
 /// <remarks>
-/// <para>Source: He et al., "Neural collaborative filtering", WWW 2017 (NeuMF: a product of vectors next to two
-/// layers). The vector of a user is not learned but made of the history's items, as in Xue et al., "Deep item-based
-/// collaborative filtering for top-N recommendation", TOIS 2019: Σ w a / ‖w‖. So new and anonymous visitors are served
-/// like known ones, and an event counts at once. Trained in Ecom.Algorithms.Deep.</para>
-/// <para>Cost of a history: O(history · factors + items · (factors · width + width · second)): a few milliseconds for
-/// thousands of items. Memory: items · (4 · factors + width) floats. Deterministic.</para>
+/// <para>
+/// Source: He et al., "Neural collaborative filtering", WWW 2017 (NeuMF: an element-wise product alongside two layers).
+/// The user vector is not learned but computed from the history's items as Σ w a / ‖w‖, as in Xue et al., "Deep
+/// item-based collaborative filtering for top-N recommendation", TOIS 2019. New and anonymous visitors are therefore
+/// served like known ones, and events take effect immediately. Trained in Ecom.Algorithms.Deep.
+/// </para>
+/// <para>
+/// Cost per history: O(history · factors + items · (factors · width + width · second)), a few milliseconds for
+/// thousands of items. Memory: items · (4 · factors + width) floats. Deterministic.
+/// </para>
 /// </remarks>
 public sealed class NeuralFactors : IRecommender
 {
@@ -18,11 +22,11 @@ public sealed class NeuralFactors : IRecommender
     private readonly string[] _itemIds;
     private readonly NeuralFactorsWeights _net;
 
-    // What the item's half adds to the first layer, items × width; and the two halves of that layer's weights.
+    // Each item's precomputed contribution to the first layer, items × width.
     private readonly float[] _itemFirst;
 
     /// <param name="itemIds">Id of each item.</param>
-    /// <param name="weights">What was trained.</param>
+    /// <param name="weights">The trained weights.</param>
     /// <exception cref="ArgumentException">The shapes do not fit.</exception>
     public NeuralFactors(IReadOnlyList<string> itemIds, NeuralFactorsWeights weights)
     {
@@ -49,7 +53,7 @@ public sealed class NeuralFactors : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    /// <summary>Log-odds that the item comes next, against those of an item drawn at random.</summary>
+    /// <summary>Scores each item by the log-odds that it comes next, relative to a random item.</summary>
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores)
     {
@@ -68,8 +72,8 @@ public sealed class NeuralFactors : IRecommender
     }
 
     /// <summary>
-    /// Gradient of the score by the weight of each history item, times that weight: shares of the tangent, comparable
-    /// with each other; they do not add up to the score.
+    /// Computes gradient × weight attributions for the history items. They are comparable with each other but do not
+    /// sum to the score.
     /// </summary>
     /// <inheritdoc/>
     public void Contributions(History history, int item, Span<float> contributions) =>
@@ -93,7 +97,7 @@ public sealed class NeuralFactors : IRecommender
         }
     }
 
-    /// <summary>Cosine of the vectors of the items as scored ones.</summary>
+    /// <summary>The cosine similarity of the target item embeddings.</summary>
     /// <inheritdoc/>
     public void Similar(int item, Span<float> scores)
     {
@@ -125,7 +129,7 @@ public sealed class NeuralFactors : IRecommender
     private ReadOnlySpan<float> ItemFirst(int item) =>
         _itemFirst.AsSpan(item * _net.First.Outputs, _net.First.Outputs);
 
-    // In ascending order of the items, so that the order of a history changes no bit of a sum.
+    // Items are sorted, so that the result is bit-identical for any order of the history.
     private float[] User(History history)
     {
         var (items, weights) = (history.Items.ToArray(), history.Weights.ToArray());
@@ -178,7 +182,7 @@ internal sealed class NeuralFactorsPass
             + TensorPrimitives.Dot(BySecond, _second) + _net.Output.Bias[0] + _net.Shift;
     }
 
-    // After Run.
+    // Must be called after Run.
     public float[] BackToUser(ReadOnlySpan<float> item)
     {
         var bySecond = new float[_second.Length];

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>What a trained neural collaborative filter consists of.</summary>
+/// <summary>The weights of a trained neural collaborative filtering model.</summary>
 public sealed record NeuralFactorsWeights
 {
     /// <summary>

@@ -3,7 +3,9 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>BPR: vectors that rank what a user took up before what the user did not.</summary>
+/// <summary>
+/// BPR: learns embeddings that rank a user's items above the items that the user did not interact with.
+/// </summary>
 /// <remarks>
 /// <para>Source: Rendle, Freudenthaler, Gantner and Schmidt-Thieme, "BPR: Bayesian personalized ranking from implicit
 /// feedback", UAI 2009. A visitor's vector is the mean of a history's item vectors (as in Koren's asymmetric SVD, KDD
@@ -20,7 +22,7 @@ public sealed class PairwiseRanking : IRecommender
     private readonly float[] _items;
     private readonly float[] _biases;
 
-    // history: what an item adds to a visitor; items and biases: what scores one. Padded vectors.
+    // history holds the input embeddings that form a visitor; items and biases score a target. Vectors are padded.
     private PairwiseRanking(string[] itemIds, int length, float[] history, float[] items, float[] biases)
     {
         _itemIds = itemIds;
@@ -68,7 +70,7 @@ public sealed class PairwiseRanking : IRecommender
             }
         }
 
-        // Nobody took it up: what the vector holds is its start and what it was pushed away by.
+        // Clear items without interactions, whose vectors hold only initial noise and negative updates.
         var counts = interactions.Transpose();
         for (var item = 0; item < ids.Length; item++)
         {
@@ -105,7 +107,7 @@ public sealed class PairwiseRanking : IRecommender
             scores[item] = _biases[item] + TensorPrimitives.Dot(visitor, Of(_items, item));
         }
 
-        // Only the order has a meaning: moved so that the better half of the items is recommendable.
+        // Only the order matters, so scores are centred to make the better half of the items recommendable.
         var middle = TensorPrimitives.Sum(scores) / scores.Length;
         TensorPrimitives.Subtract(scores, middle, scores);
     }
@@ -174,8 +176,8 @@ public sealed class PairwiseRanking : IRecommender
 
     private Span<float> Of(float[] vectors, int item) => vectors.AsSpan(item * _length, _length);
 
-    // One pass over a user's items. The visitor's vector leaves out the item that is to be ranked, or every item would
-    // learn to rank itself.
+    // One pass over a user's items. The target is excluded from the visitor vector, or every item would learn to
+    // predict itself.
     private void Learn(ReadOnlySpan<int> items, PairwiseRankingOptions options, Random random)
     {
         if (items.Length < 2 || items.Length >= _itemIds.Length)
@@ -215,7 +217,7 @@ public sealed class PairwiseRanking : IRecommender
             TensorPrimitives.MultiplyAdd(change, step, moved, moved);
         }
 
-        // The items of a history move together, by what the pairs asked of the visitor.
+        // All history items are updated with the accumulated gradient of the visitor vector.
         foreach (var item in items)
         {
             Move(Of(_history, item), 1 - (options.LearningRate * options.Regularisation), moved, share);
@@ -235,7 +237,7 @@ public sealed record PairwiseRankingOptions
     /// <summary>Length of the vectors, at least 1. Default 64.</summary>
     public int Factors { get; init; } = 64;
 
-    /// <summary>Step of a pair, greater than 0. Default 0.05.</summary>
+    /// <summary>The learning rate, greater than 0. Default 0.05.</summary>
     public float LearningRate { get; init; } = 0.05f;
 
     /// <summary>Weight of the squared length of the vectors, at least 0. Default 0.01.</summary>
@@ -244,6 +246,6 @@ public sealed record PairwiseRankingOptions
     /// <summary>Passes over the interactions, at least 1. Default 60.</summary>
     public int Epochs { get; init; } = 60;
 
-    /// <summary>Seed of start and draws. Default 1.</summary>
+    /// <summary>The seed for initialisation and sampling. Default 1.</summary>
     public int Seed { get; init; } = 1;
 }

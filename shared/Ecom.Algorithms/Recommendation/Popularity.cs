@@ -1,11 +1,13 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>The same list for everybody: items by their total weight, optionally decayed with age. The
-/// baseline.</summary>
+/// <summary>The non-personalised baseline, which ranks items by total weight, optionally decayed with age.</summary>
 /// <remarks>
-/// <para>With a half-life it is "trending": an event counts 2^(-age / half-life), as in the usual exponential
-/// decay.</para>
-/// <para>Fit O(events); deterministic. The history is ignored, so there is never a reason.</para>
+/// <para>
+/// With a half-life, an event counts 2^(-age / half-life), which gives trending items.
+/// </para>
+/// <para>
+/// Fit O(events); deterministic. The history is ignored, so there are no explanations.
+/// </para>
 /// </remarks>
 public sealed class Popularity : IRecommender
 {
@@ -43,7 +45,7 @@ public sealed class Popularity : IRecommender
         return new Popularity(ids, Array.ConvertAll(sums, sum => (float)sum));
     }
 
-    /// <summary>Popularity that fades: each event weighs 2^(-age / half-life).</summary>
+    /// <summary>Fits time-decayed popularity, in which each event weighs 2^(-age / half-life).</summary>
     /// <param name="items">Item of each event, in [0, items).</param>
     /// <param name="ageDays">Age of each event in days, at least 0.</param>
     /// <param name="halfLifeDays">Age at which an event counts half; greater than 0.</param>
@@ -74,10 +76,10 @@ public sealed class Popularity : IRecommender
     /// <inheritdoc/>
     public void Score(History history, Span<float> scores) => _weights.CopyTo(scores);
 
-    /// <summary>Zeros: the history plays no part.</summary>
+    /// <summary>Returns zeros, because the history is ignored.</summary>
     public void Contributions(History history, int item, Span<float> contributions) => contributions.Clear();
 
-    /// <summary>The most popular items: this model knows no similarity.</summary>
+    /// <summary>Returns the popularity scores, because this model has no notion of similarity.</summary>
     public void Similar(int item, Span<float> scores) => _weights.CopyTo(scores);
 
     /// <inheritdoc/>

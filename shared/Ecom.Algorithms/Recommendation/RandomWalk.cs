@@ -15,11 +15,13 @@ public sealed record RandomWalkOptions
     /// <summary>Targets kept for each item, at least 1. Default 200.</summary>
     public int Neighbours { get; init; } = 200;
 
-    /// <summary>Threads to fit with; it never changes the result. Default all cores.</summary>
+    /// <summary>The number of threads. It does not affect the result. Default: all cores.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 }
 
-/// <summary>RP3beta: where a walk user → item → user → item ends, popular ends damped.</summary>
+/// <summary>
+/// RP3beta: scores items by a user → item → user → item random walk, with a penalty on popular items.
+/// </summary>
 /// <remarks>
 /// <para>Source: Paudel, Christoffel, Newell and Bernstein, "Updatable, accurate, diverse, and scalable recommendations
 /// for interactive applications", ACM TiiS 2017.</para>

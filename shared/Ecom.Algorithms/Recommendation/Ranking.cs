@@ -1,23 +1,23 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Lists for many users at once.</summary>
+/// <summary>Builds recommendation lists for many users.</summary>
 public static class Ranking
 {
     private const int BatchSize = 16;
 
-    /// <summary>What is done with the scores of one user.</summary>
-    /// <param name="at">Place of the user among those that were asked for.</param>
-    /// <param name="scores">One score an item; valid until the call returns.</param>
+    /// <summary>Processes the scores of one user.</summary>
+    /// <param name="at">The user's position among the requested users.</param>
+    /// <param name="scores">One score per item, valid until the call returns.</param>
     internal delegate void UseScores(int at, ReadOnlySpan<float> scores);
 
     /// <summary>The best items of every user, best first.</summary>
     /// <param name="model">The model.</param>
-    /// <param name="histories">What is known of users.</param>
-    /// <param name="users">Who gets a list.</param>
+    /// <param name="histories">The users' histories.</param>
+    /// <param name="users">The users to rank for.</param>
     /// <param name="excluded">Row u: items that are never recommended to user u.</param>
     /// <param name="count">Maximum number.</param>
-    /// <param name="threads">Threads; they never change the result.</param>
-    /// <param name="cancellation">Stops.</param>
+    /// <param name="threads">The number of threads. It does not affect the result.</param>
+    /// <param name="cancellation">Cancels the ranking.</param>
     public static int[][] All(
         IRecommender model,
         HistorySet histories,
@@ -38,16 +38,16 @@ public static class Ranking
         return lists;
     }
 
-    /// <summary>The same, re-ranked for diversity: see <see cref="Diversity"/>.</summary>
+    /// <summary>Returns every user's best items, re-ranked by <see cref="Diversity"/>.</summary>
     /// <param name="model">The model.</param>
-    /// <param name="histories">What is known of users.</param>
-    /// <param name="users">Who gets a list.</param>
+    /// <param name="histories">The users' histories.</param>
+    /// <param name="users">The users to rank for.</param>
     /// <param name="excluded">Row u: items that are never recommended to user u.</param>
     /// <param name="isPopular">One entry per item.</param>
     /// <param name="strength">0 to 1.</param>
     /// <param name="count">Maximum number.</param>
-    /// <param name="threads">Threads; they never change the result.</param>
-    /// <param name="cancellation">Stops.</param>
+    /// <param name="threads">The number of threads. It does not affect the result.</param>
+    /// <param name="cancellation">Cancels the ranking.</param>
     public static int[][] AllDiverse(
         IRecommender model,
         HistorySet histories,

@@ -26,7 +26,7 @@ public sealed class RatingFactorisation
     private readonly float[] _users;
     private readonly float[] _items;
 
-    // One vector an item that says what having rated it tells of a user; folded into _users after the fit.
+    // The implicit feedback vector of each item, folded into _users after the fit.
     private readonly float[] _rated;
 
     private RatingFactorisation(Ratings ratings, RatingFactorisationOptions options)
@@ -48,7 +48,7 @@ public sealed class RatingFactorisation
     /// <param name="ratings">Users × items.</param>
     /// <param name="options">Settings.</param>
     /// <param name="cancellation">Stops the fit.</param>
-    /// <exception cref="InvalidOperationException">The steps are too long: the error grew without bound.</exception>
+    /// <exception cref="InvalidOperationException">Training diverged because the learning rate is too high.</exception>
     public static RatingFactorisation Fit(
         Ratings ratings, RatingFactorisationOptions options, CancellationToken cancellation = default)
     {
@@ -72,7 +72,9 @@ public sealed class RatingFactorisation
     }
 
     /// <summary>The expected rating, within the range of the ratings learned from.</summary>
-    /// <param name="user">Index of the user; -1, or any other that was not there, is unknown.</param>
+    /// <param name="user">
+    /// The user index. Any index that was not in the training data, such as -1, is treated as unknown.
+    /// </param>
     /// <param name="item">Index of the item, likewise.</param>
     public float Predict(int user, int item)
     {
@@ -103,9 +105,13 @@ public sealed class RatingFactorisation
         return Math.Sqrt(sum / Math.Max(1, ratings.Count));
     }
 
-    /// <summary>What was learnt of the items, for users who need not have been there.</summary>
+    /// <summary>
+    /// Returns a model with the item parameters, which can also serve users who were not in the training data.
+    /// </summary>
     /// <param name="itemIds">Id of each item.</param>
-    /// <exception cref="InvalidOperationException">It was fitted with the implicit part, which is not kept.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The model was fitted with implicit feedback, which cannot be exported.
+    /// </exception>
     public RatingModel ToModel(IEnumerable<string> itemIds) => _options.Implicit
         ? throw new InvalidOperationException("Fit without the implicit part.")
         : new RatingModel([.. itemIds], _standard, _options with { Epochs = Epochs }, _itemBias, _items);
@@ -186,7 +192,7 @@ public sealed class RatingFactorisation
 
     private void RunEpoch(Ratings ratings, int epoch, CancellationToken cancellation)
     {
-        // An order of its own for each epoch, the same for a seed.
+        // Each epoch has its own order, which is reproducible for a seed.
         var random = new Random(unchecked((_options.Seed * 7919) + epoch));
         var users = Enumerable.Range(0, ratings.UserCount).ToArray();
         random.Shuffle(users);
@@ -211,7 +217,7 @@ public sealed class RatingFactorisation
 
         if (!Array.TrueForAll(_userBias, float.IsFinite))
         {
-            throw new InvalidOperationException("The error grew without bound: take a smaller learning rate.");
+            throw new InvalidOperationException("Training diverged: use a smaller learning rate.");
         }
     }
 
@@ -239,7 +245,7 @@ public sealed class RatingFactorisation
         }
     }
 
-    // The sum of the vectors of what the user rated, over the root of their number.
+    // The sum of the rated items' implicit vectors, divided by the square root of their number.
     private void SumRated(Ratings ratings, int user, Span<float> shared)
     {
         shared.Clear();
@@ -257,7 +263,7 @@ public sealed class RatingFactorisation
         TensorPrimitives.Multiply(shared, 1 / MathF.Sqrt(Math.Max(1, items.Length)), shared);
     }
 
-    // The steps of a user move only the sum; what each part of it would have moved follows exactly from where it ends.
+    // A user's steps update only the sum. The update of each item's vector is derived exactly from its final value.
     private void MoveRated(Ratings ratings, int user, Span<float> start, Span<float> end, float pace)
     {
         var items = ratings.Items.AsSpan(ratings.Starts[user]..ratings.Starts[user + 1]);

@@ -12,10 +12,10 @@ public sealed record RatingFactorisationOptions
     /// </summary>
     public bool Implicit { get; init; } = true;
 
-    /// <summary>Step of the first epoch, greater than 0. Default 0.02.</summary>
+    /// <summary>The learning rate of the first epoch, greater than 0. Default 0.02.</summary>
     public float LearningRate { get; init; } = 0.02f;
 
-    /// <summary>Factor on the step after each epoch, in (0, 1]. Default 0.97.</summary>
+    /// <summary>The factor applied to the learning rate after each epoch, in (0, 1]. Default 0.97.</summary>
     public float Decay { get; init; } = 0.97f;
 
     /// <summary>Weight of the squared length of the vectors, at least 0. Default 0.1.</summary>
@@ -24,22 +24,24 @@ public sealed record RatingFactorisationOptions
     /// <summary>Weight of the squared biases, at least 0. Default 0.02.</summary>
     public float BiasRegularisation { get; init; } = 0.02f;
 
-    /// <summary>Most epochs, at least 1. Default 100.</summary>
+    /// <summary>The maximum number of epochs, at least 1. Default 100.</summary>
     public int Epochs { get; init; } = 100;
 
     /// <summary>
-    /// Share of the ratings that decides how many epochs are enough, in [0, 0.5]; the model is then fitted to all
-    /// ratings with so many. 0, or fewer than 50 such ratings: all epochs are run. Default 0.05.
+    /// The fraction of ratings held out for early stopping, in [0, 0.5]. The model is then refitted on all ratings.
+    /// With fewer than 50 held-out ratings, all epochs are run. Default 0.05.
     /// </summary>
     public double ValidationShare { get; init; } = 0.05;
 
-    /// <summary>Epochs without a better validation error after which the search ends, at least 1. Default 10: on the
-    /// way from biases to vectors there is a plain.</summary>
+    /// <summary>
+    /// The epochs without validation improvement before the search stops, at least 1. Default 10, because the error
+    /// plateaus between learning the biases and the vectors.
+    /// </summary>
     public int Patience { get; init; } = 10;
 
     /// <summary>Seed of start, order and validation share. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
-    /// <summary>Length of the steps of an epoch.</summary>
+    /// <summary>Returns the learning rate of an epoch.</summary>
     internal float PaceOf(int epoch) => LearningRate * MathF.Pow(Decay, epoch);
 }

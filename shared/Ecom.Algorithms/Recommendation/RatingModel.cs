@@ -4,13 +4,16 @@ using System.Text;
 namespace Ecom.Algorithms.Recommendation;
 
 /// <summary>
-/// What <see cref="RatingFactorisation"/> learnt of items: predicts the ratings of whoever rated some of them, known in
-/// the fit or not.
+/// The item parameters learned by <see cref="RatingFactorisation"/>, which predict ratings for known and new users.
 /// </summary>
 /// <remarks>
-/// <para>Nothing of users is kept. A user's bias and vector are found for each prediction by the steps of the fit, with
-/// the items at rest. O(epochs · ratings of the user · factors).</para>
-/// <para>Immutable and safe for concurrent use.</para>
+/// <para>
+/// No user data is stored. Each prediction fits the user's bias and vector by gradient descent with the items fixed.
+/// O(epochs · ratings of the user · factors).
+/// </para>
+/// <para>
+/// Immutable and thread-safe.
+/// </para>
 /// </remarks>
 public sealed class RatingModel
 {
@@ -25,10 +28,10 @@ public sealed class RatingModel
     private readonly float[] _items;
 
     /// <param name="itemIds">Id of each item.</param>
-    /// <param name="scale">Of the ratings learnt from.</param>
-    /// <param name="options">With the epochs that were run.</param>
-    /// <param name="itemBias">One an item.</param>
-    /// <param name="items">One vector an item.</param>
+    /// <param name="scale">The scale of the training ratings.</param>
+    /// <param name="options">The options, with the number of epochs that were run.</param>
+    /// <param name="itemBias">One bias per item.</param>
+    /// <param name="items">One vector per item.</param>
     internal RatingModel(
         string[] itemIds, RatingScale scale, RatingFactorisationOptions options, float[] itemBias, float[] items)
     {
@@ -37,12 +40,12 @@ public sealed class RatingModel
         (_scale, _options, _itemBias, _items) = (scale, options, itemBias, items);
     }
 
-    /// <summary>Whether somebody had rated the item.</summary>
+    /// <summary>Returns whether the item was in the training data.</summary>
     public bool Knows(string item) => _indexes.ContainsKey(item);
 
     /// <summary>The expected rating, within the range of the ratings learnt from.</summary>
-    /// <param name="ratings">What the user rated, oldest first; unknown items are passed over.</param>
-    /// <param name="item">The item; of an unknown one nothing but the user speaks.</param>
+    /// <param name="ratings">The user's ratings, oldest first. Unknown items are ignored.</param>
+    /// <param name="item">The item. For an unknown one, only the user's bias is used.</param>
     public float Predict(IEnumerable<(string Item, float Rating)> ratings, string item)
     {
         ArgumentNullException.ThrowIfNull(ratings);
@@ -87,7 +90,7 @@ public sealed class RatingModel
     }
 
     /// <summary>Restores what <see cref="Write"/> wrote.</summary>
-    /// <exception cref="InvalidDataException">Not such a model, a newer version, or cut short.</exception>
+    /// <exception cref="InvalidDataException">The data has a different format or version, or is truncated.</exception>
     public static RatingModel Read(Stream stream)
     {
         ArgumentNullException.ThrowIfNull(stream);

@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Brings ratings to mean 0 and variance 1, and back into their range.</summary>
+/// <summary>Standardises ratings, and converts scores back to the rating range.</summary>
 internal readonly record struct RatingScale(float Mean, float Deviation, float Least, float Most)
 {
     public static RatingScale Of(float[] values)

@@ -1,8 +1,6 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>
-/// Explicit ratings, grouped by user: how much somebody liked something, not merely that they took it.
-/// </summary>
+/// <summary>Explicit ratings, grouped by user.</summary>
 /// <remarks>
 /// The ratings of user u lie at <c>Starts[u]..Starts[u + 1]</c>, in the order in which they were given. A pair that is
 /// rated twice counts twice: a change of mind is evidence too. 8 bytes per rating.

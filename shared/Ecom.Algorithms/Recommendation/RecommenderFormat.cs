@@ -11,8 +11,9 @@ public static class RecommenderFormat
     private const int Version = 1;
 
     /// <summary>Restores what <see cref="Write"/> wrote.</summary>
-    /// <exception cref="InvalidDataException">Not such an artefact, a newer version, an unknown kind, or cut
-    /// short.</exception>
+    /// <exception cref="InvalidDataException">
+    /// The data has a different format, a newer version or an unknown kind, or is truncated.
+    /// </exception>
     public static IRecommender Read(Stream stream)
     {
         ArgumentNullException.ThrowIfNull(stream);
@@ -88,14 +89,14 @@ public static class RecommenderFormat
         writer.Write(MemoryMarshal.AsBytes(values));
     }
 
-    /// <exception cref="InvalidDataException">The array has not the length that it must have.</exception>
+    /// <exception cref="InvalidDataException">The array has an unexpected length.</exception>
     internal static T[] ReadArray<T>(BinaryReader reader, long expectedLength)
         where T : unmanaged
     {
         var length = reader.ReadInt32();
         if (length != expectedLength)
         {
-            throw new InvalidDataException($"An array of {length} entries stands where {expectedLength} belong.");
+            throw new InvalidDataException($"An array has {length} entries instead of {expectedLength}.");
         }
 
         var values = new T[length];

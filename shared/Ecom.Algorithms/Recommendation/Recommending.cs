@@ -1,15 +1,16 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Lists from the scores of a model: the same for every method.</summary>
+/// <summary>Builds recommendation lists from any model's scores.</summary>
 public static class Recommending
 {
     /// <summary>The best items for a history, best first, equal scores by ascending item, each with its
     /// reason.</summary>
     /// <param name="model">The model.</param>
-    /// <param name="history">What is known of the visitor.</param>
+    /// <param name="history">The visitor's history.</param>
     /// <param name="count">Maximum number, at least 0; fewer when fewer have a score above 0.</param>
-    /// <param name="exclude">Items never to answer. The history is not excluded by itself: pass it here as
-    /// well.</param>
+    /// <param name="exclude">
+    /// The items to exclude. The history is not excluded automatically, so pass it here too.
+    /// </param>
     public static IReadOnlyList<RecommendedItem> Recommend(
         this IRecommender model, History history, int count, ReadOnlySpan<int> exclude)
     {
@@ -17,8 +18,9 @@ public static class Recommending
         return model.Explain(history, model.Best(history, count, exclude));
     }
 
-    /// <summary>Items of <see cref="IRecommender.Best"/> with the item of the history that weighed most for
-    /// each.</summary>
+    /// <summary>
+    /// Adds to each result of <see cref="IRecommender.Best"/> the history item that contributed most.
+    /// </summary>
     public static IReadOnlyList<RecommendedItem> Explain(
         this IRecommender model, History history, ScoredItem[] best)
     {

@@ -6,7 +6,7 @@ namespace Ecom.Algorithms.Recommendation;
 /// <summary>
 /// Solves one row of implicit ALS: (α0 YᵀY + Σ w y yᵀ + λ I) x = Σ w y over the row's entries.
 /// </summary>
-/// <remarks>Holds scratch space: one instance a thread. Vectors are padded to a multiple of 32.</remarks>
+/// <remarks>Holds scratch buffers, so use one instance per thread. Vectors are padded to a multiple of 32.</remarks>
 internal sealed unsafe class RowSolver(int factors)
 {
     private readonly int _length = Padded(factors);

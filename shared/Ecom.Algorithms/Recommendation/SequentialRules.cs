@@ -1,16 +1,24 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>What comes next: rules from an item to those that follow it in sessions, the nearer the
-/// stronger.</summary>
+/// <summary>
+/// Predicts the next item from rules between items and their successors in sessions, weighted by proximity.
+/// </summary>
 /// <remarks>
-/// <para>Source: Kamehkhosh, Jannach and Ludewig, "A comparison of frequent pattern techniques and a deep learning
-/// method for session-based recommendation", RecSys 2017 (sequential rules with 1/distance; one step is a Markov
-/// chain).</para>
-/// <para>Value of i → j: Σ over sessions of 1/distance, over the sessions with i. Score of j: Σ over the history of
-/// weight · e^(−age in items / decay) · value.</para>
-/// <para>Cost: fit O(items of sessions · steps); memory items · neighbours · 8 bytes; score O(history · neighbours).
-/// Deterministic.</para>
-/// <para>Degenerate cases: sessions of one item teach nothing; an item without rules says nothing.</para>
+/// <para>
+/// Source: Kamehkhosh, Jannach and Ludewig, "A comparison of frequent pattern techniques and a deep learning method for
+/// session-based recommendation", RecSys 2017 (sequential rules with 1/distance; one step is a Markov chain).
+/// </para>
+/// <para>
+/// The value of i → j is Σ 1/distance over sessions, divided by the sessions with i. The score of j is Σ weight ·
+/// e^(−age in items / decay) · value over the history.
+/// </para>
+/// <para>
+/// Cost: fit O(items of sessions · steps); memory items · neighbours · 8 bytes; score O(history · neighbours).
+/// Deterministic.
+/// </para>
+/// <para>
+/// Single-item sessions yield no rules, and an item without rules contributes no scores.
+/// </para>
 /// </remarks>
 public sealed class SequentialRules : IRecommender
 {
@@ -165,8 +173,10 @@ public sealed record SequentialRulesOptions
     /// <summary>How far an item looks ahead within a session, at least 1. Default 10.</summary>
     public int Steps { get; init; } = 10;
 
-    /// <summary>Weight of an item that came before, as a share of the weight of one that came after the same number of
-    /// steps; 0 counts only what follows. Default 0.</summary>
+    /// <summary>
+    /// The weight of a preceding item relative to a following item at the same distance. Default 0, which counts only
+    /// following items.
+    /// </summary>
     public float Backward { get; init; }
 
     /// <summary>
@@ -179,8 +189,8 @@ public sealed record SequentialRulesOptions
     public int Neighbours { get; init; } = 100;
 
     /// <summary>
-    /// Items of a history after which an item counts 1/e of the newest; greater than 0, infinity weighs all alike.
-    /// Default 1.
+    /// The number of history positions over which an item's weight decays to 1/e; greater than 0. Infinity disables
+    /// decay. Default 1.
     /// </summary>
     public float HistoryDecay { get; init; } = 1;
 }

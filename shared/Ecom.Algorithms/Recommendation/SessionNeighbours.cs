@@ -2,18 +2,25 @@ using System.Collections.Concurrent;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>What visitors with a similar session took up: nearest neighbours among sessions.</summary>
+/// <summary>Session-based nearest neighbours: recommends the items of similar sessions.</summary>
 /// <remarks>
-/// <para>Sources: Jannach and Ludewig, "When recurrent neural networks meet the neighborhood for session-based
+/// <para>
+/// Sources: Jannach and Ludewig, "When recurrent neural networks meet the neighborhood for session-based
 /// recommendation", RecSys 2017 (session-kNN on the newest sessions); Ludewig and Jannach, "Evaluation of session-based
 /// recommendation algorithms", UMUAI 2018 (V-SKNN, idf); Garg et al., "Sequence and time aware neighborhood", SIGIR
-/// 2019 (decay within the neighbour session).</para>
-/// <para>Likeness of a session s: Σ over shared items of weight · e^(−age / history decay) · idf^match / |s|^length.
-/// Score of an item: Σ over the nearest sessions of likeness · e^(−distance to the newest shared item / spread) ·
-/// idf^item.</para>
-/// <para>Cost: fit O(items of sessions); memory 8 bytes per item of a session; score O(history · sample + neighbours ·
-/// length). Deterministic; of sessions that are equally near the newest counts.</para>
-/// <para>Degenerate cases: a history without a shared session scores zeros; empty sessions are harmless.</para>
+/// 2019 (decay within the neighbour session).
+/// </para>
+/// <para>
+/// Similarity of a session s: Σ over shared items of weight · e^(−age / history decay) · idf^match / |s|^length. Score
+/// of an item: Σ over the nearest sessions of similarity · e^(−distance to the newest shared item / spread) · idf^item.
+/// </para>
+/// <para>
+/// Cost: fit O(items of sessions); memory 8 bytes per item of a session; score O(history · sample + neighbours ·
+/// length). Deterministic; the newest session wins a tie.
+/// </para>
+/// <para>
+/// A history that shares no item with any session scores zeros. Empty sessions are ignored.
+/// </para>
 /// </remarks>
 public sealed class SessionNeighbours : IRecommender
 {
@@ -173,7 +180,7 @@ public sealed class SessionNeighbours : IRecommender
 
     private float Spread(int distance) => MathF.Exp(-Math.Abs(distance) / _options.SpreadDecay);
 
-    // What a session adds to the score of one of its items, for each unit of weight that it shares with the history.
+    // A session's contribution to one of its items' scores, per unit of weight shared with the history.
     private float ShareOf(int item, ReadOnlySpan<int> session, int anchor)
     {
         var share = 0f;
@@ -185,7 +192,7 @@ public sealed class SessionNeighbours : IRecommender
         return share / MathF.Pow(session.Length, _options.LengthPower);
     }
 
-    // Where the newest item of the history stands in the session: around it lies what may come next.
+    // The position in the session of the newest shared history item. Items near it are likely to come next.
     private static int Anchor(History history, ReadOnlySpan<int> session)
     {
         for (var at = history.Length - 1; at >= 0; at--)
@@ -224,7 +231,7 @@ public sealed class SessionNeighbours : IRecommender
             }
         }
 
-        // Newest first: of equally near ones the first are kept.
+        // Sort newest first, so that newer sessions win ties.
         scratch.Sessions.Sort();
         scratch.Sessions.Reverse();
         var likenesses = new float[scratch.Sessions.Count];

@@ -15,7 +15,7 @@ public sealed class Sessions
     /// <summary>Number of sessions.</summary>
     public int Count => Starts.Length - 1;
 
-    /// <summary>Number of items that there are, seen or not.</summary>
+    /// <summary>The size of the item vocabulary, including items that are in no session.</summary>
     public int ItemCount { get; }
 
     /// <summary>Where each session begins; one more entry than sessions.</summary>
@@ -58,7 +58,7 @@ public sealed class Sessions
     /// <summary>The items of one session, oldest first.</summary>
     public ReadOnlySpan<int> Of(int session) => Items.AsSpan(Starts[session]..Starts[session + 1]);
 
-    /// <summary>Sessions × items, how often: what methods without order learn from.</summary>
+    /// <summary>Returns the sessions × items count matrix, for methods that ignore order.</summary>
     public Interactions ToInteractions()
     {
         var sessions = new int[Items.Length];

@@ -3,8 +3,7 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>A low-pass filter on the graph of users and items: what survives of a history on its smooth
-/// part.</summary>
+/// <summary>Scores items by applying a low-pass filter on the user-item graph to a history.</summary>
 /// <remarks>
 /// <para>Source: Shen et al., "How powerful is graph convolution for recommendation?" (GF-CF), CIKM 2021; the use of a
 /// second order with negative weight: Choi et al., "Blurring-sharpening process models for collaborative filtering",
@@ -25,8 +24,8 @@ public sealed class SpectralFilter : IRecommender
     private readonly float[] _spectrum;
     private readonly float[] _degrees;
 
-    // spectrum: what each direction counts; degrees: by which an item's vector is divided in a history and multiplied
-    // as a target, 0 for one outside of the graph.
+    // spectrum weights each singular vector. degrees divides an item's vector in a history and multiplies it as a
+    // target; it is 0 for items outside the graph.
     private SpectralFilter(string[] itemIds, Directions directions, float[] spectrum, float[] degrees)
     {
         _itemIds = itemIds;
@@ -191,8 +190,8 @@ public sealed class SpectralFilter : IRecommender
         TensorPrimitives.Multiply(scores, _degrees, scores);
     }
 
-    // What a decomposition gives: a vector of padded length an item, the singular values, the sums of the items; the
-    // last two are empty in a model that was read.
+    // One padded vector per item, the singular values and the item degrees. The last two are empty in a deserialised
+    // model.
     private sealed record Directions(float[] Vectors, int Length, int Items, float[] Values, double[] Sums)
     {
         public Lazy<PackedMatrix> Packed { get; } = new(
@@ -221,6 +220,6 @@ public sealed record SpectralFilterOptions
     /// <summary>Seed of the decomposition. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
-    /// <summary>Threads to fit with; it never changes the result. Default all cores.</summary>
+    /// <summary>The number of threads. It does not affect the result. Default: all cores.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 }

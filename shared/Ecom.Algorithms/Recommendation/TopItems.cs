@@ -4,13 +4,15 @@ using System.Runtime.Intrinsics;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>Selects the best of many scores: O(n + c k) for c candidates above the worst kept, of which there are about
-/// k log(n / k) when scores lie in no order.</summary>
+/// <summary>
+/// Selects the top k of n scores in O(n + c k), where c, the number of insertions, is about k log(n / k) for unordered
+/// scores.
+/// </summary>
 internal static class TopItems
 {
     private const int Lanes = 16;
 
-    // From so many wanted, out of so many times more, a first pass costs less than the candidates that it spares.
+    // A prefilter pass pays off from this many requested items, if there are this many times more scores.
     private const int Many = 256;
     private const int Sparse = 4;
 
@@ -48,7 +50,7 @@ internal static class TopItems
         var item = 0;
         for (; item + Lanes <= scores.Length; item += Lanes)
         {
-            // Sixteen at a time: nearly all scores are below the worst that is kept.
+            // Compare sixteen at a time, because nearly all scores are below the threshold.
             var lanes = Vector512.LoadUnsafe(ref MemoryMarshal.GetReference(scores), (nuint)item);
             var above = Vector512.GreaterThan(lanes, Vector512.Create(best.Threshold)).ExtractMostSignificantBits();
             for (; above != 0; above &= above - 1)
@@ -66,8 +68,8 @@ internal static class TopItems
         return best.ToArray();
     }
 
-    // A number that at least so many scores exceed, and few more; 0 if fewer are positive. Positive numbers are in the
-    // order of their bits.
+    // Returns a tight threshold that at least count scores exceed; 0 if fewer are positive. Positive floats sort like
+    // their bit patterns.
     private static float FloorOf(ReadOnlySpan<float> scores, int count)
     {
         Span<int> inRange = stackalloc int[1 << (32 - RangeShift)];

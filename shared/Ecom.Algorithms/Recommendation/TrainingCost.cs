@@ -1,16 +1,16 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>What a fit takes, predicted from the shape of its data.</summary>
+/// <summary>The cost of a fit, estimated from the shape of its data.</summary>
 /// <param name="Operations">
-/// Additions and multiplications of a product of large matrices that take as long as the fit on one core. Work that
-/// waits for memory counts as several.
+/// The number of floating-point operations in a large matrix product that takes as long as the fit on one core.
+/// Memory-bound work counts several times.
 /// </param>
 /// <param name="Bytes">Memory at the peak, in addition to the data.</param>
 public sealed record TrainingCost(double Operations, long Bytes)
 {
     /// <summary>
-    /// Operations a second of a core of the reference machine, as <see cref="Numerics.Yardstick"/> measures them:
-    /// budgets of work are stated in seconds of such a core, so that they do not depend on the machine.
+    /// The operations per second of one reference core, as measured by <see cref="Numerics.Yardstick"/>. Budgets are
+    /// expressed in seconds of this core, so they are machine-independent.
     /// </summary>
     public const double ReferenceSpeed = 70e9;
 
@@ -22,11 +22,11 @@ public sealed record TrainingCost(double Operations, long Bytes)
     public TimeSpan TimeAt(double operationsPerSecond) =>
         TimeSpan.FromSeconds(Math.Min(Operations / operationsPerSecond, 1e9));
 
-    /// <summary>A fit that takes so many seconds of a core of the reference machine.</summary>
+    /// <summary>Creates a cost from seconds on one reference core.</summary>
     internal static TrainingCost OfSeconds(double seconds, double bytes) =>
         new(seconds * ReferenceSpeed, (long)Math.Min(bytes, long.MaxValue / 2));
 
-    /// <summary>Both, one after the other, where the first stays in memory.</summary>
+    /// <summary>Returns the cost of running both in sequence while the first stays in memory.</summary>
     public TrainingCost And(TrainingCost other)
     {
         ArgumentNullException.ThrowIfNull(other);
@@ -34,7 +34,7 @@ public sealed record TrainingCost(double Operations, long Bytes)
     }
 }
 
-/// <summary>What is predicted of a model before it is fitted.</summary>
+/// <summary>The estimated training cost of a model.</summary>
 /// <param name="Model">Name of the method or trainer.</param>
-/// <param name="Cost">What it takes.</param>
+/// <param name="Cost">The estimated cost.</param>
 public sealed record Prediction(string Model, TrainingCost Cost);

@@ -3,8 +3,9 @@ using System.Numerics.Tensors;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>User-to-user collaborative filtering: what those took up whose histories are most like the
-/// visitor's.</summary>
+/// <summary>
+/// User-to-user collaborative filtering: recommends the items of the users most similar to the visitor.
+/// </summary>
 /// <remarks>
 /// <para>Source: Herlocker, Konstan, Borchers and Riedl, "An algorithmic framework for performing collaborative
 /// filtering", SIGIR 1999. Similarity: the cosine of histories, items weighed by ln(users / users with the item), so
@@ -24,7 +25,7 @@ public sealed class UserNeighbours : IRecommender
     private readonly float[] _rarity;
     private readonly float[] _norms;
 
-    // A list with its reasons asks for the same neighbours up to three times.
+    // Cached, because a list with explanations needs the same neighbours up to three times.
     private volatile Neighbourhood? _last;
 
     private UserNeighbours(string[] itemIds, Interactions users, UserNeighboursOptions options)
@@ -53,7 +54,7 @@ public sealed class UserNeighbours : IRecommender
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
 
-    /// <summary>Keeps the users' histories.</summary>
+    /// <summary>Stores the users' histories.</summary>
     /// <param name="interactions">Users × items.</param>
     /// <param name="itemIds">Id of each item.</param>
     /// <param name="options">Settings.</param>
@@ -82,7 +83,9 @@ public sealed class UserNeighbours : IRecommender
     }
 
     /// <inheritdoc/>
-    /// <remarks>A history item's part: its share in the likeness of the neighbours who have the item.</remarks>
+    /// <remarks>
+    /// A history item's contribution is its share of the similarity of the neighbours who have the item.
+    /// </remarks>
     public void Contributions(History history, int item, Span<float> contributions) =>
         ContributionsOfMany(history, [item], contributions);
 
@@ -103,7 +106,7 @@ public sealed class UserNeighbours : IRecommender
             Array.Clear(isHeld);
             foreach (var item in held)
             {
-                // The first place takes what was not asked for.
+                // Slot 0 absorbs the items that were not requested.
                 isHeld[1 + asked[item]] = 1;
             }
 
@@ -209,7 +212,7 @@ public sealed class UserNeighbours : IRecommender
         return nearest;
     }
 
-    // Where each item stands among some; -1 if it doesn't.
+    // Maps every item to its position in the given items, or to -1.
     private int[] PlacesOf(ReadOnlySpan<int> items)
     {
         var places = new int[_itemIds.Length];
@@ -246,7 +249,7 @@ public sealed class UserNeighbours : IRecommender
 /// <summary>Settings of <see cref="UserNeighbours"/>.</summary>
 public sealed record UserNeighboursOptions
 {
-    /// <summary>Users who speak for a visitor, at least 1. Default 200.</summary>
+    /// <summary>The number of nearest users, at least 1. Default 200.</summary>
     public int Neighbours { get; init; } = 200;
 
     /// <summary>Added to the denominator of the cosine; damps users who share little. 0 is off. Default 5.</summary>

@@ -7,20 +7,25 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>The items whose vectors have the greatest products with a visitor's, exactly, reading a quarter of the
-/// memory: 8-bit copies of the vectors give each product an upper bound, and only items whose bound exceeds the worst
-/// that is kept are multiplied in full.</summary>
+/// <summary>
+/// Exact maximum inner product search that reads a quarter of the memory. 8-bit copies of the vectors bound each
+/// product, and only items whose bound exceeds the current threshold are scored in full.
+/// </summary>
 /// <remarks>
-/// <para>The list is bit-equal to that of all products. A product is at most s · (t · q + (t · n + |x|₁) / 2): s and t
-/// the steps of the item's and the visitor's rounding, q the product of the rounded numbers, n the greatest sum of
-/// rounded magnitudes of an item. Screening by quantised copies is usual in search for nearest neighbours (Johnson,
-/// Douze and Jégou, "Billion-scale similarity search with GPUs", 2017), there without the bound.</para>
-/// <para>Cost: memory items · length bytes; a list O(items · length) in 8 bits, and about count · log(items / count)
-/// full products. Needs AVX2.</para>
+/// <para>
+/// The result is bit-identical to a full scan. A product is at most s · (t · q + (t · n + |x|₁) / 2), where s and t are
+/// the quantisation steps of the item and the visitor, q is the quantised product, and n is the largest sum of an
+/// item's quantised magnitudes. Prefiltering with quantised copies is common in nearest-neighbour search (Johnson,
+/// Douze and Jégou, "Billion-scale similarity search with GPUs", 2017), though without the bound.
+/// </para>
+/// <para>
+/// Memory: items · length bytes. A list costs O(items · length) in 8 bits and about count · log(items / count) full
+/// products. Requires AVX2.
+/// </para>
 /// </remarks>
 internal sealed unsafe class VectorScreen
 {
-    // 32 items are one panel: of each pair of numbers, the pairs of the 32 items lie one after the other.
+    // A panel holds 32 items, interleaved by pairs of dimensions.
     private const int PanelItems = 32;
     private const int Magnitude = 127;
 
@@ -34,9 +39,11 @@ internal sealed unsafe class VectorScreen
     private readonly float[] _steps;
     private readonly float _greatestSum;
 
-    /// <summary>Rounds the vectors.</summary>
-    /// <param name="vectors">One vector an item, <paramref name="length"/> apart; kept, not copied.</param>
-    /// <param name="length">Numbers a vector, a multiple of 16.</param>
+    /// <summary>Quantises the vectors.</summary>
+    /// <param name="vectors">
+    /// One vector per item, <paramref name="length"/> apart. The array is referenced, not copied.
+    /// </param>
+    /// <param name="length">The vector length, a multiple of 16.</param>
     public VectorScreen(float[] vectors, int length)
     {
         (_vectors, _length, _count) = (vectors, length, vectors.Length / length);
@@ -55,9 +62,9 @@ internal sealed unsafe class VectorScreen
 
     /// <summary>The best items, as <see cref="TopItems.Select"/> gives them for all products with
     /// <paramref name="visitor"/>.</summary>
-    /// <param name="visitor">A vector of the items' length, finite. One without a number above 1e-30 in magnitude
-    /// counts
-    /// as zero: it has no items.</param>
+    /// <param name="visitor">
+    /// A finite vector of the items' length. If no magnitude exceeds 1e-30, the result is empty.
+    /// </param>
     /// <param name="count">Maximum number.</param>
     /// <param name="exclude">Items never to select.</param>
     public ScoredItem[] Best(ReadOnlySpan<float> visitor, int count, ReadOnlySpan<int> exclude)
@@ -69,7 +76,7 @@ internal sealed unsafe class VectorScreen
             return [];
         }
 
-        // The last part is for the rounding of full products themselves.
+        // The last term covers the rounding error of the full products.
         var slack = (step * _greatestSum / 2)
             + (TensorPrimitives.SumOfMagnitudes(visitor) * (0.5f + (Magnitude * 1e-5f)));
         var pairs = stackalloc int[_length / 2];

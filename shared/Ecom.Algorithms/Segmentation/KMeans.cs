@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Segmentation;
 
-/// <summary>k-means: the centres of least total squared distance, by many good starts.</summary>
+/// <summary>k-means clustering with k-means++ initialisation and restarts.</summary>
 /// <remarks>
 /// <para>Sources: Lloyd, "Least squares quantization in PCM", 1982; Arthur and Vassilvitskii, "k-means++", SODA 2007,
 /// with the best of 2 + ln k candidates at each step.</para>
@@ -139,7 +139,7 @@ public sealed record KMeansOptions
     /// <summary>Independent starts, of which the best is kept; at least 1. Default 20.</summary>
     public int Restarts { get; init; } = 20;
 
-    /// <summary>Most Lloyd iterations of one start, at least 1. Default 300.</summary>
+    /// <summary>The maximum number of Lloyd iterations per start, at least 1. Default 300.</summary>
     public int Iterations { get; init; } = 300;
 
     /// <summary>Seed. Default 1.</summary>

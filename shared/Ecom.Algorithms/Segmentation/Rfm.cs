@@ -3,7 +3,7 @@ namespace Ecom.Algorithms.Segmentation;
 /// <summary>One order, as segmentation sees it.</summary>
 /// <param name="Customer">Index of the customer.</param>
 /// <param name="At">When it was placed (event time, UTC).</param>
-/// <param name="Amount">What it was worth, in any one unit of money.</param>
+/// <param name="Amount">The order value, in any consistent currency unit.</param>
 public readonly record struct RfmOrder(int Customer, DateTimeOffset At, double Amount);
 
 /// <summary>Recency, frequency and monetary value of one customer.</summary>
@@ -24,7 +24,7 @@ public static class Rfm
     /// <summary>One row per customer with an order before <paramref name="asOf"/>, by ascending customer.</summary>
     /// <param name="orders">One entry per order, in any sequence; those at or after <paramref name="asOf"/> are left
     /// out.</param>
-    /// <param name="asOf">The instant to look from.</param>
+    /// <param name="asOf">The reference time.</param>
     public static RfmValues[] Compute(IEnumerable<RfmOrder> orders, DateTimeOffset asOf)
     {
         ArgumentNullException.ThrowIfNull(orders);

@@ -6,25 +6,25 @@ namespace Ecom.Algorithms.Segmentation;
 /// <remarks>k-means on z-scores of log1p; the number of segments by silhouette. Deterministic for a seed.</remarks>
 public sealed record SegmentModel
 {
-    /// <summary>How values become comparable.</summary>
+    /// <summary>The feature scaling.</summary>
     public required RfmScaling Scaling { get; init; }
 
     /// <summary>The segments, most recent buyers first; empty when there were no customers.</summary>
     public required IReadOnlyList<Segment> Segments { get; init; }
 
     /// <summary>
-    /// Days from the first order on in which a customer is in segment <see cref="SegmentNames.New"/>; later they never
-    /// are. Null: that segment is one like any other.
+    /// The days after the first order during which a customer is in the <see cref="SegmentNames.New"/> segment. If
+    /// null, that segment is assigned like any other.
     /// </summary>
     public int? NewDays { get; init; }
 
     /// <summary>
-    /// Days without an order from which on a customer stays away: then no name says that they are active, and before it
-    /// none that they are not. Null in older models, whose names go by the nearest centre alone.
+    /// The days without an order after which a customer is lapsed. Lapsed customers never get an active segment name,
+    /// nor active customers a lapsed one. Null in older models, which assign by the nearest centre alone.
     /// </summary>
     public int? LapsedDays { get; init; }
 
-    /// <summary>What each number of segments achieved, so that the choice can be seen.</summary>
+    /// <summary>The quality of each number of segments that was tried.</summary>
     public required IReadOnlyList<SegmentChoice> Choices { get; init; }
 
     /// <summary>Learns segments. Fewer distinct customers than segments give as many as there are.</summary>
@@ -80,8 +80,8 @@ public sealed record SegmentModel
     public void Write(Stream stream) => JsonSerializer.Serialize(stream, this);
 
     /// <summary>
-    /// The segment of new customers for one of them, else the segment whose centre is nearest among those whose name is
-    /// true of the customer; of equal ones the first.
+    /// Assigns a new customer to the segment of new customers, and any other to the nearest segment whose name applies.
+    /// The first wins a tie.
     /// </summary>
     /// <exception cref="InvalidOperationException">The model has no segments.</exception>
     public Segment Assign(RfmValues row)
@@ -120,8 +120,8 @@ public sealed record SegmentModel
         && model.Segments.All(segment => segment.Centroid is { Length: RfmScaling.Dimensions })
         && (model.NewDays is null || model.Segments.Any(IsNew));
 
-    // Sets new customers apart, and sees to it that there is a true name for everybody else, and one for good customers
-    // who stay away. Other segments without customers are left out, unless all customers are new.
+    // Separates new customers, and ensures that there is an accurate segment name for every other customer, including
+    // one for lapsed repeat buyers. Other empty segments are dropped, unless all customers are new.
     private static SegmentModel AddNewcomerSegment(
         SegmentModel clustered, IReadOnlyCollection<RfmValues> rows, int days)
     {
@@ -159,24 +159,26 @@ public sealed record SegmentModel
     }
 }
 
-/// <summary>How <see cref="SegmentModel.Train"/> works.</summary>
+/// <summary>The options of <see cref="SegmentModel.Train"/>.</summary>
 public sealed record SegmentModelOptions
 {
-    /// <summary>Fewest segments to try, at least 2. Default 3.</summary>
+    /// <summary>The minimum number of segments to try, at least 2. Default 3.</summary>
     public int Fewest { get; init; } = 3;
 
-    /// <summary>Most segments to try, at most <see cref="SegmentNames.MaximumCount"/>. Default 8.</summary>
+    /// <summary>
+    /// The maximum number of segments to try, at most <see cref="SegmentNames.MaximumCount"/>. Default 8.
+    /// </summary>
     public int Most { get; init; } = 8;
 
-    /// <summary>Customers among whom the silhouette is measured. Default 2,000.</summary>
+    /// <summary>The number of customers sampled to measure the silhouette. Default 2,000.</summary>
     public int SilhouetteSample { get; init; } = 2_000;
 
     /// <summary>Independent starts of k-means for each number of segments. Default 20.</summary>
     public int Restarts { get; init; } = 20;
 
     /// <summary>
-    /// Days from the first order on in which a customer is new, whatever else they did. Null, the default: names go by
-    /// recency, frequency and money alone.
+    /// The days after the first order during which a customer is new. If null, the default, segments depend only on
+    /// recency, frequency and monetary value.
     /// </summary>
     public int? NewDays { get; init; }
 
@@ -190,7 +192,7 @@ public sealed record SegmentModelOptions
 /// <param name="Customers">Customers of the training data in it.</param>
 public sealed record Segment(string Name, double[] Centroid, int Customers);
 
-/// <summary>What one number of segments achieved.</summary>
+/// <summary>The clustering quality for one number of segments.</summary>
 /// <param name="Segments">Number of segments.</param>
 /// <param name="Inertia">Sum of squared distances; comparable at equal numbers only.</param>
 /// <param name="Silhouette">Mean silhouette in [-1, 1]; the highest is chosen.</param>

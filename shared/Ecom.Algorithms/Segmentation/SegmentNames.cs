@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Segmentation;
 
-/// <summary>Names clusters after where their centres lie among recency, frequency and money.</summary>
+/// <summary>Names clusters by the recency, frequency and monetary value of their centres.</summary>
 /// <remarks>
 /// Each name has a typical position in z-scores; names are given so that the total squared distance is least and none
 /// is given twice (exact, by dynamic programming over subsets).
@@ -10,7 +10,7 @@ public static class SegmentNames
     /// <summary>Name of the segment of new customers.</summary>
     public const string New = "New";
 
-    /// <summary>Name of the segment of customers who bought more than once and stay away.</summary>
+    /// <summary>The name of the segment of lapsed repeat customers.</summary>
     internal const string AtRisk = "At risk";
 
     private static readonly (string Name, double[] Position)[] Typical =
@@ -30,20 +30,20 @@ public static class SegmentNames
     /// <summary>Every name that a segment can have.</summary>
     public static IReadOnlyList<string> All { get; } = [.. Typical.Select(typical => typical.Name)];
 
-    /// <summary>Most clusters that can be named.</summary>
+    /// <summary>The maximum number of clusters that can be named.</summary>
     public static int MaximumCount => Typical.Length;
 
-    /// <summary>Names that are true of everybody who bought recently.</summary>
+    /// <summary>The names that apply to any active customer.</summary>
     internal static string[] OfAnyActive { get; } = ["Promising"];
 
-    /// <summary>Names that are true of everybody who stayed away.</summary>
+    /// <summary>The names that apply to any lapsed customer.</summary>
     internal static string[] OfAnyLapsed { get; } = ["Hibernating", "About to sleep", "Need attention"];
 
-    /// <summary>Whether a name says nothing wrong of a customer.</summary>
+    /// <summary>Returns whether a segment name accurately describes a customer.</summary>
     /// <param name="name">Any name but <see cref="New"/>.</param>
     /// <param name="row">The customer.</param>
     /// <param name="point">z-scores of the customer.</param>
-    /// <param name="lapsedDays">Days without an order from which on a customer stays away.</param>
+    /// <param name="lapsedDays">The days without an order after which a customer is lapsed.</param>
     internal static bool IsTrue(string name, RfmValues row, double[] point, int lapsedDays)
     {
         var lapsed = row.RecencyDays >= lapsedDays;

@@ -1,7 +1,9 @@
 namespace Ecom.Contracts.Behaviour;
 
-/// <summary>Events of the shop's own, up to 100 in one message. Published by ingestion.</summary>
-/// <remarks>As with <see cref="InteractionsRecorded"/>, the set in one message never changes afterwards.</remarks>
+/// <summary>A batch of up to 100 custom events. Published by ingestion.</summary>
+/// <remarks>
+/// As with <see cref="InteractionsRecorded"/>, the events in a message are the same on every redelivery.
+/// </remarks>
 public sealed record CustomEventsRecorded
 {
     /// <summary>Up to 100 events in the order of acceptance.</summary>

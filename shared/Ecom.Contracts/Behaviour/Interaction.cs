@@ -2,40 +2,42 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Contracts.Behaviour;
 
-/// <summary>One thing that a visitor did.</summary>
+/// <summary>A single action by a visitor.</summary>
 public sealed record Interaction
 {
-    /// <summary>Unique id, given by ingestion.</summary>
+    /// <summary>The unique event id, assigned by ingestion.</summary>
     public required Guid EventId { get; init; }
 
-    /// <summary>What the visitor did.</summary>
+    /// <summary>The kind of action.</summary>
     public required InteractionKind Kind { get; init; }
 
     /// <summary>Known customer, 1–100 characters; null while anonymous.</summary>
     public string? CustomerId { get; init; }
 
-    /// <summary>The storefront's id of the browser; null if it sent none. One of the two ids is always there.</summary>
+    /// <summary>
+    /// The storefront's browser id; null if not provided. An interaction always has a customer id or an anonymous id.
+    /// </summary>
     public string? AnonymousId { get; init; }
 
-    /// <summary>The product it is about; null for pages and searches.</summary>
+    /// <summary>The id of the related product; null for page views and searches.</summary>
     public string? ProductId { get; init; }
 
-    /// <summary>The products in the cart or list that was seen, at most 100; null if not stated.</summary>
+    /// <summary>The products in the viewed cart or list, at most 100; null if not provided.</summary>
     public IReadOnlyList<string>? ProductIds { get; init; }
 
-    /// <summary>Category path or list, as stated by the storefront.</summary>
+    /// <summary>The category path or list name provided by the storefront.</summary>
     public string? Category { get; init; }
 
-    /// <summary>Units, for carts; 1 otherwise.</summary>
+    /// <summary>The number of units for cart interactions; otherwise 1.</summary>
     public int Quantity { get; init; } = 1;
 
-    /// <summary>Unit price shown; null if not stated.</summary>
+    /// <summary>The unit price that was shown; null if not provided.</summary>
     public Money? Price { get; init; }
 
-    /// <summary>1 to 5, for reviews only.</summary>
+    /// <summary>The rating from 1 to 5, for reviews only.</summary>
     public double? Rating { get; init; }
 
-    /// <summary>Search words, for searches only.</summary>
+    /// <summary>The search query, for searches only.</summary>
     public string? Query { get; init; }
 
     /// <summary>How many results a search found; null if unknown.</summary>
@@ -45,13 +47,13 @@ public sealed record Interaction
     /// <summary>Path of the page, for page views only.</summary>
     public string? PagePath { get; init; }
 
-    /// <summary>The recommendation answer that led here; null if none did.</summary>
+    /// <summary>The id of the recommendation response that led to this interaction; null if there was none.</summary>
     public string? RecommendationId { get; init; }
 
-    /// <summary>Position in that answer, from 1; null if unknown.</summary>
+    /// <summary>The product's position in that recommendation response, starting at 1; null if unknown.</summary>
     public int? Position { get; init; }
 
-    /// <summary>Session, device and network.</summary>
+    /// <summary>The session, device and network that the event came from.</summary>
     public required Source Source { get; init; }
 
     /// <summary>Event time, UTC.</summary>
@@ -60,51 +62,54 @@ public sealed record Interaction
     /// <summary>When ingestion received it, UTC.</summary>
     public required DateTimeOffset ReceivedAt { get; init; }
 
-    /// <summary>Part of a history import: changes state, raises no alert, webhook, reorder or segment event.</summary>
+    /// <summary>
+    /// True if the event is part of a history import. It updates state but triggers no alert, webhook, reorder or
+    /// segment event.
+    /// </summary>
     public bool Backfill { get; init; }
 
-    /// <summary>Customer id, else anonymous id: what a partitioned consumer orders by.</summary>
+    /// <summary>The key that partitioned consumers order by: the customer id, or else the anonymous id.</summary>
     public required string PartitionKey { get; init; }
 
-    /// <summary>W3C trace context of the request that brought it; null if not sampled.</summary>
+    /// <summary>The W3C trace context of the request that sent the event; null if not sampled.</summary>
     public string? TraceParent { get; init; }
 }
 
-/// <summary>The kinds of interaction. One that a later version adds is skipped by this one.</summary>
+/// <summary>The kinds of interaction. Kinds added by a later version are skipped.</summary>
 [JsonConverter(typeof(InteractionKindConverter))]
 public enum InteractionKind
 {
-    /// <summary>Product page seen.</summary>
+    /// <summary>A product page was viewed.</summary>
     ProductViewed,
 
-    /// <summary>Product clicked in a list.</summary>
+    /// <summary>A product was clicked in a list.</summary>
     ProductClicked,
 
-    /// <summary>Product put into the cart.</summary>
+    /// <summary>A product was added to the cart.</summary>
     ProductAdded,
 
-    /// <summary>Product taken out of the cart.</summary>
+    /// <summary>A product was removed from the cart.</summary>
     ProductRemoved,
 
-    /// <summary>Product put on the wish list.</summary>
+    /// <summary>A product was added to the wish list.</summary>
     ProductWished,
 
-    /// <summary>Product rated, 1 to 5.</summary>
+    /// <summary>A product was rated from 1 to 5.</summary>
     ProductReviewed,
 
-    /// <summary>Any page seen.</summary>
+    /// <summary>A page was viewed.</summary>
     PageViewed,
 
-    /// <summary>Searched the shop.</summary>
+    /// <summary>The shop was searched.</summary>
     Searched,
 
-    /// <summary>List or category page seen.</summary>
+    /// <summary>A list or category page was viewed.</summary>
     ListViewed,
 
-    /// <summary>Cart seen.</summary>
+    /// <summary>The cart was viewed.</summary>
     CartViewed,
 
-    /// <summary>Checkout begun.</summary>
+    /// <summary>A checkout was started.</summary>
     CheckoutStarted,
 
     /// <summary>A recommended product was shown.</summary>

@@ -4,8 +4,8 @@ using System.Text.Json.Serialization;
 namespace Ecom.Contracts.Behaviour;
 
 /// <summary>
-/// Kinds go over the wire by name. A name that a later version added is <see cref="Unknown"/> rather than a message
-/// that cannot be read: up to 99 others share it.
+/// Serializes kinds by name. A name added by a later version is read as <see cref="Unknown"/>, so that it does not fail
+/// the up to 99 other interactions in its message.
 /// </summary>
 internal sealed class InteractionKindConverter : JsonConverter<InteractionKind>
 {

@@ -4,13 +4,13 @@ namespace Ecom.Contracts.Behaviour;
 /// Views, clicks, carts, reviews and recommendation feedback, up to 100 in one message. Published by ingestion.
 /// </summary>
 /// <remarks>
-/// The set in one message never changes afterwards: message id and content belong together on every redelivery.
-/// Each interaction carries its own partition key and trace context.
+/// A message id has the same interactions on every redelivery. Each interaction carries its own partition key and trace
+/// context.
 /// </remarks>
 public sealed record InteractionsRecorded
 {
     /// <summary>
-    /// Up to 100 interactions in the order of acceptance, without those whose kind this version does not know.
+    /// Up to 100 interactions in the order they were accepted, excluding kinds that this version does not know.
     /// </summary>
     public required IReadOnlyList<Interaction> Interactions
     {

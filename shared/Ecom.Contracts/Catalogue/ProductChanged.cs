@@ -1,19 +1,21 @@
 namespace Ecom.Contracts.Catalogue;
 
-/// <summary>A product was added or changed; carries the whole product. Published by ingestion.</summary>
-/// <remarks>Consumers keep the columns that they need; the highest <see cref="Version"/> wins.</remarks>
+/// <summary>
+/// A product was added or changed. The message contains the complete product. Published by ingestion.
+/// </summary>
+/// <remarks>Consumers store the fields that they need. The highest <see cref="Version"/> wins.</remarks>
 public sealed record ProductChanged
 {
-    /// <summary>Unique id, given by ingestion; also the message id.</summary>
+    /// <summary>The unique event id, assigned by ingestion. It is also the message id.</summary>
     public required Guid EventId { get; init; }
 
     /// <summary>Product id, 1–100 characters.</summary>
     public required string ProductId { get; init; }
 
-    /// <summary>Grows with each change of this product.</summary>
+    /// <summary>Increases with each change of this product.</summary>
     public required long Version { get; init; }
 
-    /// <summary>Name shown to people.</summary>
+    /// <summary>The display name.</summary>
     public required string Name { get; init; }
 
     /// <summary>Brand; null if unknown.</summary>
@@ -28,11 +30,12 @@ public sealed record ProductChanged
     /// <summary>What one unit costs the shop; null if unknown.</summary>
     public Money? Cost { get; init; }
 
-    /// <summary>Units on hand, 0 or more; null is unknown, which is not zero.</summary>
+    /// <summary>The units on hand, 0 or more. Null means unknown, not zero.</summary>
     public int? Stock { get; init; }
 
     /// <summary>
-    /// When the shop last sent the stock, UTC: a later time is news, even of the same number. Null if that is unknown.
+    /// When the shop last reported the stock, in UTC; null if unknown. A later time is a new stock count, even if the
+    /// number is the same.
     /// </summary>
     public DateTimeOffset? StockReportedAt { get; init; }
 
@@ -42,13 +45,13 @@ public sealed record ProductChanged
     /// <summary>False when the shop no longer sells it.</summary>
     public bool Active { get; init; } = true;
 
-    /// <summary>From when it is sold, UTC, inclusive; null if there is no start.</summary>
+    /// <summary>The start of availability in UTC, inclusive; null if there is none.</summary>
     public DateTimeOffset? AvailableFrom { get; init; }
 
-    /// <summary>Until when it is sold, UTC, exclusive; null if there is no end.</summary>
+    /// <summary>The end of availability in UTC, exclusive; null if there is none.</summary>
     public DateTimeOffset? AvailableUntil { get; init; }
 
-    /// <summary>What else describes it, by name, for example "colour": "red"; null if unknown.</summary>
+    /// <summary>Additional attributes by name, for example "colour": "red"; null if unknown.</summary>
     public IReadOnlyDictionary<string, string>? Attributes { get; init; }
 
     /// <summary>Event time, UTC.</summary>
@@ -57,12 +60,14 @@ public sealed record ProductChanged
     /// <summary>When ingestion received it, UTC.</summary>
     public required DateTimeOffset ReceivedAt { get; init; }
 
-    /// <summary>Part of a history import: changes state, raises nothing.</summary>
+    /// <summary>
+    /// True if the event is part of a history import. It updates state but triggers no alerts or notifications.
+    /// </summary>
     public bool Backfill { get; init; }
 
-    /// <summary>Product id.</summary>
+    /// <summary>The partition key, which is the product id.</summary>
     public required string PartitionKey { get; init; }
 
-    /// <summary>W3C trace context of the request that brought it; null if not sampled.</summary>
+    /// <summary>The W3C trace context of the request that sent the event; null if not sampled.</summary>
     public string? TraceParent { get; init; }
 }

@@ -1,20 +1,20 @@
 namespace Ecom.Contracts.Customers;
 
 /// <summary>
-/// What a customer said about one purpose. Of several the newest counts, whatever the order of arrival; of two at the
-/// same instant, the one that withdraws.
+/// A customer's consent decision for one purpose. The latest decision applies, regardless of arrival order. If two have
+/// the same time, the withdrawal applies.
 /// </summary>
 public sealed record Consent
 {
-    /// <summary>What for, lower case: "marketing", for example.</summary>
+    /// <summary>The purpose in lower case, for example "marketing".</summary>
     public required string Purpose { get; init; }
 
-    /// <summary>True if it was given, false if it was withdrawn.</summary>
+    /// <summary>True if consent was granted, false if it was withdrawn.</summary>
     public required bool Granted { get; init; }
 
-    /// <summary>When the customer said so, UTC.</summary>
+    /// <summary>When the customer made the decision, in UTC.</summary>
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>Where the customer said so, such as "checkout"; null if unknown.</summary>
+    /// <summary>Where the customer made the decision, for example "checkout"; null if unknown.</summary>
     public string? Source { get; init; }
 }

@@ -1,15 +1,15 @@
 namespace Ecom.Contracts.Customers;
 
 /// <summary>
-/// A customer asked to be forgotten. Every service deletes what it holds and refuses later writes. Published by
+/// A customer requested erasure. Every service deletes the customer's data and rejects later writes. Published by
 /// ingestion.
 /// </summary>
 public sealed record CustomerErased
 {
-    /// <summary>Unique id, given by ingestion; also the message id.</summary>
+    /// <summary>The unique event id, assigned by ingestion. It is also the message id.</summary>
     public required Guid EventId { get; init; }
 
-    /// <summary>The customer to erase; services keep only a keyed hash of it afterwards.</summary>
+    /// <summary>The customer to erase. Afterwards, services retain only a keyed hash of this id.</summary>
     public required string CustomerId { get; init; }
 
     /// <summary>The browser ids that belonged to the customer alone.</summary>
@@ -21,6 +21,6 @@ public sealed record CustomerErased
     /// <summary>When erasure was requested, UTC.</summary>
     public required DateTimeOffset RequestedAt { get; init; }
 
-    /// <summary>Customer id.</summary>
+    /// <summary>The partition key, which is the customer id.</summary>
     public required string PartitionKey { get; init; }
 }

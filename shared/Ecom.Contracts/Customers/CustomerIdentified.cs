@@ -1,11 +1,11 @@
 namespace Ecom.Contracts.Customers;
 
 /// <summary>
-/// An anonymous visitor turned out to be a customer, or a customer's traits changed. Published by ingestion.
+/// An anonymous visitor was identified as a customer, or a customer's traits changed. Published by ingestion.
 /// </summary>
 public sealed record CustomerIdentified
 {
-    /// <summary>Unique id, given by ingestion; also the message id.</summary>
+    /// <summary>The unique event id, assigned by ingestion. It is also the message id.</summary>
     public required Guid EventId { get; init; }
 
     /// <summary>The known customer, 1–100 characters.</summary>
@@ -17,22 +17,22 @@ public sealed record CustomerIdentified
     /// <summary>ISO 3166 country; null if unknown.</summary>
     public string? Country { get; init; }
 
-    /// <summary>State, county etc., as stated together with the city; null if unknown.</summary>
+    /// <summary>The state, county or similar region provided with the city; null if unknown.</summary>
     public string? Region { get; init; }
 
-    /// <summary>City as stated; null if unknown.</summary>
+    /// <summary>The city as provided; null if unknown.</summary>
     public string? City { get; init; }
 
-    /// <summary>Year of birth; null if unknown. The birthday is never kept.</summary>
+    /// <summary>The year of birth; null if unknown. The full date of birth is never stored.</summary>
     public int? BirthYear { get; init; }
 
     /// <summary>"female", "male" or "other"; null if unknown.</summary>
     public string? Gender { get; init; }
 
-    /// <summary>What the customer said about purposes; empty if nothing.</summary>
+    /// <summary>The customer's consent decisions; empty if there are none.</summary>
     public IReadOnlyList<Consent> Consents { get; init; } = [];
 
-    /// <summary>The shop's own traits by name, those that it chose to keep.</summary>
+    /// <summary>The custom traits that the shop chose to store, by name.</summary>
     public IReadOnlyDictionary<string, string> Traits { get; init; } = new Dictionary<string, string>();
 
     /// <summary>Keyed hash of the e-mail address; null if unknown.</summary>
@@ -44,7 +44,7 @@ public sealed record CustomerIdentified
     /// <summary>When the customer's account was created; null if unknown.</summary>
     public DateTimeOffset? RegisteredAt { get; init; }
 
-    /// <summary>Session, device and network.</summary>
+    /// <summary>The session, device and network that the event came from.</summary>
     public required Source Source { get; init; }
 
     /// <summary>Event time, UTC.</summary>
@@ -53,12 +53,14 @@ public sealed record CustomerIdentified
     /// <summary>When ingestion received it, UTC.</summary>
     public required DateTimeOffset ReceivedAt { get; init; }
 
-    /// <summary>Part of a history import: changes state, raises nothing.</summary>
+    /// <summary>
+    /// True if the event is part of a history import. It updates state but triggers no alerts or notifications.
+    /// </summary>
     public bool Backfill { get; init; }
 
-    /// <summary>Customer id.</summary>
+    /// <summary>The partition key, which is the customer id.</summary>
     public required string PartitionKey { get; init; }
 
-    /// <summary>W3C trace context of the request that brought it; null if not sampled.</summary>
+    /// <summary>The W3C trace context of the request that sent the event; null if not sampled.</summary>
     public string? TraceParent { get; init; }
 }

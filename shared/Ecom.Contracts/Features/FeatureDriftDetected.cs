@@ -1,7 +1,7 @@
 namespace Ecom.Contracts.Features;
 
 /// <summary>
-/// A feature's distribution moved away from its reference. Published by feature-store; training may retrain.
+/// A feature's distribution drifted from its reference. Published by feature-store; training may retrain in response.
 /// </summary>
 public sealed record FeatureDriftDetected
 {
@@ -14,12 +14,12 @@ public sealed record FeatureDriftDetected
     /// <summary>The statistic's value.</summary>
     public required double Value { get; init; }
 
-    /// <summary>The threshold that fits the sample size.</summary>
+    /// <summary>The drift threshold for this sample size.</summary>
     public required double Threshold { get; init; }
 
-    /// <summary>Rows in the sample compared.</summary>
+    /// <summary>The number of rows in the compared sample.</summary>
     public required int SampleSize { get; init; }
 
-    /// <summary>When it was found, UTC.</summary>
+    /// <summary>When the drift was detected, in UTC.</summary>
     public required DateTimeOffset DetectedAt { get; init; }
 }

@@ -6,10 +6,10 @@ public sealed record DemandForecasted
     /// <summary>1 to 100 products.</summary>
     public required IReadOnlyList<ProductDemand> Products { get; init; }
 
-    /// <summary>Last day of sales that the forecasts know, a day in the shop's time zone.</summary>
+    /// <summary>The last day of sales that the forecasts are based on, in the shop's time zone.</summary>
     public required DateOnly Origin { get; init; }
 
-    /// <summary>When they were made, UTC.</summary>
+    /// <summary>When the forecasts were made, in UTC.</summary>
     public required DateTimeOffset ForecastedAt { get; init; }
 }
 
@@ -41,12 +41,17 @@ public sealed record PriceForecasted
     /// <summary>Own-price elasticity of demand; null if it could not be estimated.</summary>
     public double? Elasticity { get; init; }
 
-    /// <summary>When it was made, UTC.</summary>
+    /// <summary>When the forecast was made, in UTC.</summary>
     public required DateTimeOffset ForecastedAt { get; init; }
 }
 
-/// <summary>Stock will not last: order now. Published by forecasting, never for imported history.</summary>
-/// <remarks>Comes again when the quantity has changed by a tenth: of the same proposal the newest counts.</remarks>
+/// <summary>
+/// A product should be reordered now because its stock will run out. Published by forecasting, never for imported
+/// history.
+/// </summary>
+/// <remarks>
+/// It is published again when the quantity changes by a tenth. The latest message for a proposal applies.
+/// </remarks>
 public sealed record ReorderRecommended
 {
     /// <summary>Deterministic id: the same product, day and policy give the same id.</summary>
@@ -58,7 +63,7 @@ public sealed record ReorderRecommended
     /// <summary>Units to order, at least 1.</summary>
     public required int Quantity { get; init; }
 
-    /// <summary>Units on hand when it was decided.</summary>
+    /// <summary>The units on hand when the proposal was made.</summary>
     public required int Stock { get; init; }
 
     /// <summary>Stock level at or below which an order is due.</summary>
@@ -67,14 +72,14 @@ public sealed record ReorderRecommended
     /// <summary>Lead time in days that was assumed.</summary>
     public required int LeadTimeDays { get; init; }
 
-    /// <summary>Cycle service level aimed at, in (0, 1).</summary>
+    /// <summary>The target cycle service level, in (0, 1).</summary>
     public required double ServiceLevel { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the reorder was recommended, in UTC.</summary>
     public required DateTimeOffset RecommendedAt { get; init; }
 }
 
-/// <summary>A proposal to order that nobody decided is not due any more. Published by forecasting.</summary>
+/// <summary>An undecided reorder proposal is no longer needed. Published by forecasting.</summary>
 public sealed record ReorderWithdrawn
 {
     /// <summary>Id of the <see cref="ReorderRecommended"/>.</summary>
@@ -83,6 +88,6 @@ public sealed record ReorderWithdrawn
     /// <summary>Product id.</summary>
     public required string ProductId { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the reorder was recommended, in UTC.</summary>
     public required DateTimeOffset WithdrawnAt { get; init; }
 }

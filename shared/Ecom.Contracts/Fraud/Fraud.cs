@@ -2,38 +2,38 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Contracts.Fraud;
 
-/// <summary>What to do with a payment.</summary>
+/// <summary>The action to take on a payment.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<FraudDecision>))]
 public enum FraudDecision
 {
-    /// <summary>Let it pass.</summary>
+    /// <summary>Allow the payment.</summary>
     Allow,
 
-    /// <summary>Let a person look at it.</summary>
+    /// <summary>Send the payment to manual review.</summary>
     Review,
 
-    /// <summary>Refuse it.</summary>
+    /// <summary>Block the payment.</summary>
     Block,
 }
 
-/// <summary>How urgent an alert is, lowest first. That of an alert only rises.</summary>
+/// <summary>The urgency of an alert, lowest first. An alert's severity never decreases.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<FraudSeverity>))]
 public enum FraudSeverity
 {
-    /// <summary>For when there is time.</summary>
+    /// <summary>Review when time permits.</summary>
     Low,
 
-    /// <summary>Today.</summary>
+    /// <summary>Review today.</summary>
     Medium,
 
-    /// <summary>Within the hour.</summary>
+    /// <summary>Review within the hour.</summary>
     High,
 
-    /// <summary>Now.</summary>
+    /// <summary>Review immediately.</summary>
     Critical,
 }
 
-/// <summary>Who and what a suspicious payment came from. Hashes are ingestion's keyed ones.</summary>
+/// <summary>The entities involved in a suspicious payment. Hashes are the keyed hashes computed by ingestion.</summary>
 public sealed record FraudEntities
 {
     /// <summary>Customer id; null if anonymous.</summary>
@@ -45,19 +45,20 @@ public sealed record FraudEntities
     /// <summary>Device id; null if unknown.</summary>
     public string? DeviceId { get; init; }
 
-    /// <summary>Keyed hash of the address; null if unknown.</summary>
+    /// <summary>Keyed hash of the IP address; null if unknown.</summary>
     public string? IpHash { get; init; }
 }
 
 /// <summary>
-/// A suspicion that a person should see. Published by fraud, also as raw JSON on the exchange fraud.alerts.
+/// An alert about suspected fraud that needs human review. Published by fraud, and also as raw JSON on the exchange
+/// fraud.alerts.
 /// </summary>
 public sealed record FraudAlertRaised
 {
     /// <summary>Deterministic id: the same payment gives the same alert.</summary>
     public required Guid AlertId { get; init; }
 
-    /// <summary>Payment id of the first payment.</summary>
+    /// <summary>The id of the alert's first payment.</summary>
     public required string PaymentId { get; init; }
 
     /// <summary>Order id; null if unknown.</summary>
@@ -66,10 +67,10 @@ public sealed record FraudAlertRaised
     /// <summary>Customer id; null if anonymous.</summary>
     public string? CustomerId { get; init; }
 
-    /// <summary>Review or block.</summary>
+    /// <summary>The decision on the payment: review or block.</summary>
     public required FraudDecision Decision { get; init; }
 
-    /// <summary>Risk in [0, 1].</summary>
+    /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
     /// <summary>The amount of the first payment.</summary>
@@ -78,57 +79,59 @@ public sealed record FraudAlertRaised
     /// <summary>Reasons, strongest first.</summary>
     public required IReadOnlyList<FraudReason> Reasons { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the alert was raised, in UTC.</summary>
     public required DateTimeOffset RaisedAt { get; init; }
 
     /// <summary>Trace id of the payment's request; null if not sampled.</summary>
     public string? TraceId { get; init; }
 
     /// <summary>
-    /// Entity, leading reason and start of the window, for example "device:d-7|device_ring|2026-03-01T10:01:30Z":
-    /// payments of the same entity and reason within the window join the alert. Null in alerts of before it existed.
+    /// The entity, leading reason and window start, for example "device:d-7|device_ring|2026-03-01T10:01:30Z". Payments
+    /// with the same entity and reason within the window join the alert. Null in alerts from earlier versions.
     /// </summary>
     public string? DedupKey { get; init; }
 
-    /// <summary>How urgent; null in alerts of before it existed.</summary>
+    /// <summary>The alert's urgency; null in alerts from earlier versions.</summary>
     public FraudSeverity? Severity { get; init; }
 
-    /// <summary>Payments of the alert: 1 when it is raised.</summary>
+    /// <summary>The number of payments in the alert, which is 1 when it is raised.</summary>
     public int Occurrences { get; init; } = 1;
 
-    /// <summary>Who and what the first payment came from.</summary>
+    /// <summary>The entities involved in the first payment.</summary>
     public FraudEntities? Entities { get; init; }
 
-    /// <summary>What is at stake over all payments of the alert, in the base currency.</summary>
+    /// <summary>The total amount at risk across the alert's payments, in the base currency.</summary>
     public Money? AmountAtRisk { get; init; }
 
-    /// <summary>Rises by one with each change of the alert; 1 when it is raised.</summary>
+    /// <summary>The alert's version. It starts at 1 and increases by one with each change.</summary>
     public int Version { get; init; } = 1;
 
-    /// <summary>When the first payment was tried, UTC: event time.</summary>
+    /// <summary>The event time of the first payment attempt, in UTC.</summary>
     public DateTimeOffset? OccurredAt { get; init; }
 
-    /// <summary>Version of the rules that decided.</summary>
+    /// <summary>The version of the rules used for the decision.</summary>
     public string? DecidedBy { get; init; }
 
-    /// <summary>Version of the model that decided with the rules; null if rules decided alone.</summary>
+    /// <summary>The version of the model used together with the rules; null if only rules were used.</summary>
     public int? ModelVersion { get; init; }
 
-    /// <summary>Why rules decided alone although there is a model; null if they did not.</summary>
+    /// <summary>Why only rules were used although a model exists; null if there was no fallback.</summary>
     public string? Fallback { get; init; }
 
-    /// <summary>True if what is remembered was being rebuilt when it was decided.</summary>
+    /// <summary>True if the online state was being rebuilt when the decision was made.</summary>
     public bool Degraded { get; init; }
 
     /// <summary>The case that the alert opened or joined.</summary>
     public Guid? CaseId { get; init; }
 
     /// <summary>
-    /// The ring of customers that the payment is of, if the alert is that of the whole ring: payments of all its
-    /// customers join. Null if it is of none.
+    /// The ring of linked customers, if the alert covers a ring; otherwise null. Payments of all the ring's customers
+    /// join the alert.
     /// </summary>
     public Guid? RingId { get; init; }
 
-    /// <summary>Customers of the ring, that of the payment included; null if it is of none.</summary>
+    /// <summary>
+    /// The number of customers in the ring, including the payment's customer; null if there is no ring.
+    /// </summary>
     public int? RingCustomers { get; init; }
 }

@@ -1,54 +1,57 @@
 namespace Ecom.Contracts.Fraud;
 
 /// <summary>
-/// An alert changed: a further payment, a higher severity, another state. Published by fraud, also as raw JSON on the
+/// An alert gained a payment, a higher severity or a new state. Published by fraud, and also as raw JSON on the
 /// exchange fraud.alerts.
 /// </summary>
 public sealed record FraudAlertUpdated
 {
-    /// <summary>The alert.</summary>
+    /// <summary>The id of the alert.</summary>
     public required Guid AlertId { get; init; }
 
-    /// <summary>State now: "open", "confirmed", "dismissed", "closed" (without a verdict: see the outcome).</summary>
+    /// <summary>
+    /// The current state: "open", "confirmed", "dismissed" or "closed". A closed alert was neither confirmed nor
+    /// dismissed; see the outcome.
+    /// </summary>
     public required string State { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the alert changed, in UTC.</summary>
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>The alert's version after the change: of two updates the higher one is the newer.</summary>
+    /// <summary>The alert's version after the change. The update with the higher version is newer.</summary>
     public int Version { get; init; } = 1;
 
     /// <summary>
-    /// What happened: "occurred", "escalated", "acknowledged", "assigned", "resolved", "reopened", "merged"; null in
-    /// updates of before it existed.
+    /// The kind of change: "occurred", "escalated", "acknowledged", "assigned", "resolved", "reopened" or "merged".
+    /// Null in updates from earlier versions.
     /// </summary>
     public string? Change { get; init; }
 
     /// <summary>As in <see cref="FraudAlertRaised.DedupKey"/>.</summary>
     public string? DedupKey { get; init; }
 
-    /// <summary>How urgent now.</summary>
+    /// <summary>The alert's current urgency.</summary>
     public FraudSeverity? Severity { get; init; }
 
-    /// <summary>The hardest decision on a payment of the alert.</summary>
+    /// <summary>The strictest decision on any of the alert's payments.</summary>
     public FraudDecision? Decision { get; init; }
 
     /// <summary>The highest score of a payment of the alert, in [0, 1].</summary>
     public double? Score { get; init; }
 
-    /// <summary>Payments of the alert so far.</summary>
+    /// <summary>The number of payments in the alert so far.</summary>
     public int? Occurrences { get; init; }
 
-    /// <summary>What is at stake over all payments of the alert, in the base currency.</summary>
+    /// <summary>The total amount at risk across the alert's payments, in the base currency.</summary>
     public Money? AmountAtRisk { get; init; }
 
-    /// <summary>The payment that joined; null if the change is another.</summary>
+    /// <summary>The payment that joined the alert; null for other changes.</summary>
     public string? PaymentId { get; init; }
 
-    /// <summary>Reasons of the payment that joined, strongest first; null if the change is another.</summary>
+    /// <summary>The reasons for the payment that joined, strongest first; null for other changes.</summary>
     public IReadOnlyList<FraudReason>? Reasons { get; init; }
 
-    /// <summary>Who works on it; null if nobody.</summary>
+    /// <summary>The person assigned to the alert; null if it is unassigned.</summary>
     public string? Assignee { get; init; }
 
     /// <summary>"confirmed_fraud", "suspected", "false_positive" or "inconclusive"; null while open.</summary>
@@ -58,20 +61,21 @@ public sealed record FraudAlertUpdated
     public Guid? CaseId { get; init; }
 
     /// <summary>
-    /// The ring whose alert it is; of an alert that was raised of one customer, since the ring was seen. Null if it is
-    /// of none.
+    /// The ring that the alert covers; null if there is none. An alert raised for one customer has it from the time the
+    /// ring is detected.
     /// </summary>
     public Guid? RingId { get; init; }
 
-    /// <summary>Customers of the ring at its last payment; null if it is of none.</summary>
+    /// <summary>The number of customers in the ring at its last payment; null if there is no ring.</summary>
     public int? RingCustomers { get; init; }
 
     /// <summary>
-    /// The alert that holds its payments from now on, when it was merged: that of the ring. Its state is "closed".
+    /// The ring's alert that this alert was merged into and that now holds its payments. A merged alert has the state
+    /// "closed".
     /// </summary>
     public Guid? MergedInto { get; init; }
 
-    /// <summary>Client whose key made the change; null if a payment did.</summary>
+    /// <summary>The client whose key made the change; null if a payment caused it.</summary>
     public string? By { get; init; }
 
     /// <summary>Trace id of the request that caused the change; null if not sampled.</summary>

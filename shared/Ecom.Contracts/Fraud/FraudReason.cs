@@ -1,23 +1,23 @@
 namespace Ecom.Contracts.Fraud;
 
-/// <summary>Why a payment was judged as it was.</summary>
+/// <summary>One reason for the decision on a payment.</summary>
 public sealed record FraudReason
 {
     /// <summary>
-    /// Stable code: of a rule, for example "card_velocity_1h", or "model:" and the feature that a model's score rests
-    /// on.
+    /// A stable code: either a rule's code, such as "card_velocity_1h", or "model:" followed by a feature that the
+    /// model's score is based on.
     /// </summary>
     public required string Code { get; init; }
 
-    /// <summary>One sentence for people.</summary>
+    /// <summary>A human-readable sentence.</summary>
     public required string Text { get; init; }
 
-    /// <summary>The value that was seen.</summary>
+    /// <summary>The observed value.</summary>
     public required double Value { get; init; }
 
-    /// <summary>The threshold that it crossed; of a model's reason, what is usual.</summary>
+    /// <summary>The threshold that the value crossed or, for a model's reason, the typical value.</summary>
     public required double Threshold { get; init; }
 
-    /// <summary>What the feature adds to the log-odds of fraud; null for a rule.</summary>
+    /// <summary>The feature's contribution to the log-odds of fraud; null for a rule.</summary>
     public double? Contribution { get; init; }
 }

@@ -1,29 +1,29 @@
 namespace Ecom.Contracts.Fraud;
 
-/// <summary>A payment was judged, once. Published by fraud.</summary>
+/// <summary>A payment was scored. Published by fraud, once per payment.</summary>
 public sealed record PaymentScored
 {
     /// <summary>Payment id.</summary>
     public required string PaymentId { get; init; }
 
-    /// <summary>What to do.</summary>
+    /// <summary>The action to take on the payment.</summary>
     public required FraudDecision Decision { get; init; }
 
-    /// <summary>Risk in [0, 1].</summary>
+    /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
     /// <summary>Reasons, strongest first; empty for an unsuspicious payment.</summary>
     public required IReadOnlyList<FraudReason> Reasons { get; init; }
 
-    /// <summary>Version of the rules that decided.</summary>
+    /// <summary>The version of the rules used for the decision.</summary>
     public required string DecidedBy { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the payment was scored, in UTC.</summary>
     public required DateTimeOffset ScoredAt { get; init; }
 
-    /// <summary>Version of the model that decided with the rules; null if rules decided alone.</summary>
+    /// <summary>The version of the model used together with the rules; null if only rules were used.</summary>
     public int? ModelVersion { get; init; }
 
-    /// <summary>Why rules decided alone although there is a model; null if they did not.</summary>
+    /// <summary>Why only rules were used although a model exists; null if there was no fallback.</summary>
     public string? Fallback { get; init; }
 }

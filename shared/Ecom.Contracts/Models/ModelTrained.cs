@@ -1,6 +1,6 @@
 namespace Ecom.Contracts.Models;
 
-/// <summary>A run ended with a registered version. Published by training.</summary>
+/// <summary>A training run finished and registered a model version. Published by training.</summary>
 public sealed record ModelTrained
 {
     /// <summary>Model name, for example "recommendation".</summary>
@@ -12,13 +12,13 @@ public sealed record ModelTrained
     /// <summary>Trainer that made it, for example "als".</summary>
     public required string Trainer { get; init; }
 
-    /// <summary>The run.</summary>
+    /// <summary>The id of the training run.</summary>
     public required Guid RunId { get; init; }
 
-    /// <summary>Whether it passed its gate: better than champion and baselines.</summary>
+    /// <summary>Whether the version passed its quality gate by beating the champion and the baselines.</summary>
     public required bool PassedGate { get; init; }
 
-    /// <summary>Metric name to value, measured on held-out data.</summary>
+    /// <summary>The metrics by name, measured on held-out data.</summary>
     public required IReadOnlyDictionary<string, double> Metrics { get; init; }
 
     /// <summary>When training ended, UTC.</summary>

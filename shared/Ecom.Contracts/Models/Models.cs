@@ -1,30 +1,33 @@
 namespace Ecom.Contracts.Models;
 
 /// <summary>
-/// Asks training for a new version of a model. Consumed by training only; a run is recorded, then done as a job.
+/// Requests a new version of a model. Only training consumes it. It records a run and then executes it as a job.
 /// </summary>
 public sealed record TrainModel
 {
-    /// <summary>Id of the run that this request becomes; the same id starts nothing twice.</summary>
+    /// <summary>The id of the run to create. Repeating an id does not start a second run.</summary>
     public required Guid RunId { get; init; }
 
     /// <summary>Name of the trainer, for example "als".</summary>
     public required string Trainer { get; init; }
 
-    /// <summary>Why: "schedule", "drift", "volume", "manual".</summary>
+    /// <summary>The trigger: "schedule", "drift", "volume" or "manual".</summary>
     public required string Reason { get; init; }
 
-    /// <summary>When it was asked, UTC.</summary>
+    /// <summary>When the run was requested, in UTC.</summary>
     public required DateTimeOffset RequestedAt { get; init; }
 
     /// <summary>
-    /// True asks for the champion's recipe, after the pause between retrainings; a run that already waits for the same
-    /// reason takes its place. Default false: the trainer's default options, at once.
+    /// If true, the run uses the champion's training configuration and waits for the retraining cooldown, and a run
+    /// that is already queued for the same reason is used instead. If false (the default), it uses the trainer's
+    /// default options without a cooldown.
     /// </summary>
     public bool Retrain { get; init; }
 }
 
-/// <summary>A version became champion. Deciding services load it. Published by training.</summary>
+/// <summary>
+/// A model version became champion, and the services that serve the model load it. Published by training.
+/// </summary>
 public sealed record ModelPromoted
 {
     /// <summary>Model name.</summary>
@@ -33,7 +36,7 @@ public sealed record ModelPromoted
     /// <summary>The version that is champion now.</summary>
     public required int Version { get; init; }
 
-    /// <summary>The champion before; null if there was none.</summary>
+    /// <summary>The previous champion's version; null if there was none.</summary>
     public int? PreviousVersion { get; init; }
 
     /// <summary>Trainer that made it.</summary>
@@ -48,21 +51,22 @@ public sealed record ModelPromoted
     public required string ArtefactSha256 { get; init; }
 
     /// <summary>
-    /// What an event counts in a history that the model scores, by kind: "view" (page or click), "favourite", "cart",
-    /// "purchase", "review"; a purchase counts 1. A kind that is missing was not learnt: it counts 0. Null when all
-    /// kinds count 1, as in models whose trainer learns no weights.
+    /// The weight of each kind of event in a history that the model scores: "view" (page or click), "favourite",
+    /// "cart", "purchase" and "review". A purchase has weight 1. A missing kind was not learnt and has weight 0. Null
+    /// if all kinds have weight 1, as with trainers that learn no weights.
     /// </summary>
     public IReadOnlyDictionary<string, double>? EventWeights { get; init; }
 
-    /// <summary>Who or what promoted: "gate" or a key's client name.</summary>
+    /// <summary>Who promoted the version: "gate" or the client name of a key.</summary>
     public required string PromotedBy { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the version was promoted, in UTC.</summary>
     public required DateTimeOffset PromotedAt { get; init; }
 }
 
 /// <summary>
-/// The champion was replaced by an earlier version. A <see cref="ModelPromoted"/> of that version goes with it.
+/// The champion was rolled back to an earlier version. A <see cref="ModelPromoted"/> for that version is published with
+/// it.
 /// </summary>
 public sealed record ModelRolledBack
 {
@@ -75,16 +79,16 @@ public sealed record ModelRolledBack
     /// <summary>The version that is champion again.</summary>
     public required int ToVersion { get; init; }
 
-    /// <summary>Why, as stated by whoever asked.</summary>
+    /// <summary>The reason provided by the caller.</summary>
     public required string Reason { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the version was promoted, in UTC.</summary>
     public required DateTimeOffset RolledBackAt { get; init; }
 }
 
 /// <summary>
-/// A champion does worse on live outcomes than it promised. Published by training; by forecasting for its demand
-/// forecasts, whose model is "demand" and whose version is the run that found it.
+/// A champion performs worse on live outcomes than expected. Published by training. Forecasting also publishes it for
+/// demand forecasts, with the model "demand" and the run that detected the problem as the version.
 /// </summary>
 public sealed record ModelQualityDegraded
 {
@@ -97,18 +101,18 @@ public sealed record ModelQualityDegraded
     /// <summary>Metric name.</summary>
     public required string Metric { get; init; }
 
-    /// <summary>What was measured.</summary>
+    /// <summary>The measured value.</summary>
     public required double Value { get; init; }
 
-    /// <summary>What was expected at least.</summary>
+    /// <summary>The minimum expected value.</summary>
     public required double Expected { get; init; }
 
-    /// <summary>When it was found, UTC.</summary>
+    /// <summary>When the degradation was detected, in UTC.</summary>
     public required DateTimeOffset DetectedAt { get; init; }
 }
 
 /// <summary>
-/// Live quality of a model version, measured by the service that decides with it. Consumed by training.
+/// The live quality of a model version, measured by the service that serves it. Consumed by training.
 /// </summary>
 public sealed record ModelOutcomesMeasured
 {
@@ -118,10 +122,10 @@ public sealed record ModelOutcomesMeasured
     /// <summary>Version measured.</summary>
     public required int Version { get; init; }
 
-    /// <summary>Metric name to value, for example "clickThroughRate".</summary>
+    /// <summary>The metrics by name, for example "clickThroughRate".</summary>
     public required IReadOnlyDictionary<string, double> Metrics { get; init; }
 
-    /// <summary>Outcomes that the metrics rest on.</summary>
+    /// <summary>The number of outcomes that the metrics are based on.</summary>
     public required int SampleSize { get; init; }
 
     /// <summary>Start of the window, UTC.</summary>

@@ -1,18 +1,18 @@
 namespace Ecom.Contracts.Orders;
 
-/// <summary>An order was cancelled as a whole before delivery. Published by ingestion.</summary>
+/// <summary>An entire order was cancelled before delivery. Published by ingestion.</summary>
 public sealed record OrderCancelled
 {
-    /// <summary>Unique id, given by ingestion; also the message id.</summary>
+    /// <summary>The unique event id, assigned by ingestion. It is also the message id.</summary>
     public required Guid EventId { get; init; }
 
-    /// <summary>The order that is cancelled. It may arrive later than this message, or never.</summary>
+    /// <summary>The id of the cancelled order. The order itself may arrive later than this message, or never.</summary>
     public required string OrderId { get; init; }
 
     /// <summary>Known customer; null if unknown.</summary>
     public string? CustomerId { get; init; }
 
-    /// <summary>Reason as stated by the shop; null if none.</summary>
+    /// <summary>The reason provided by the shop; null if there is none.</summary>
     public string? Reason { get; init; }
 
     /// <summary>Event time, UTC.</summary>
@@ -21,12 +21,14 @@ public sealed record OrderCancelled
     /// <summary>When ingestion received it, UTC.</summary>
     public required DateTimeOffset ReceivedAt { get; init; }
 
-    /// <summary>Part of a history import: changes state, raises nothing.</summary>
+    /// <summary>
+    /// True if the event is part of a history import. It updates state but triggers no alerts or notifications.
+    /// </summary>
     public bool Backfill { get; init; }
 
-    /// <summary>Customer id, else order id.</summary>
+    /// <summary>The partition key: the customer id, or else the order id.</summary>
     public required string PartitionKey { get; init; }
 
-    /// <summary>W3C trace context of the request that brought it; null if not sampled.</summary>
+    /// <summary>The W3C trace context of the request that sent the event; null if not sampled.</summary>
     public string? TraceParent { get; init; }
 }

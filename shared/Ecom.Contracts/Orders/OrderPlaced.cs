@@ -4,7 +4,7 @@ namespace Ecom.Contracts.Orders;
 /// <remarks>Consumers are idempotent on the message id, which equals <see cref="EventId"/>.</remarks>
 public sealed record OrderPlaced
 {
-    /// <summary>Unique id, given by ingestion; also the message id.</summary>
+    /// <summary>The unique event id, assigned by ingestion. It is also the message id.</summary>
     public required Guid EventId { get; init; }
 
     /// <summary>The shop's order number, 1–100 characters.</summary>
@@ -13,13 +13,13 @@ public sealed record OrderPlaced
     /// <summary>Known customer; null for an anonymous order.</summary>
     public string? CustomerId { get; init; }
 
-    /// <summary>Browser id; null if not stated.</summary>
+    /// <summary>The browser id; null if not provided.</summary>
     public string? AnonymousId { get; init; }
 
     /// <summary>1 to 2,000 lines; a product appears in at most one line.</summary>
     public required IReadOnlyList<OrderLine> Lines { get; init; }
 
-    /// <summary>What the order cost in all; the sum of the lines if the shop stated nothing.</summary>
+    /// <summary>The order total, or the sum of the lines if the shop provided none.</summary>
     public required Money Total { get; init; }
 
     /// <summary>The tax on the order; null if unknown.</summary>
@@ -37,22 +37,24 @@ public sealed record OrderPlaced
     /// <summary>Promotion or coupon codes; empty if none.</summary>
     public IReadOnlyList<string> Coupons { get; init; } = [];
 
-    /// <summary>Session, device and network.</summary>
+    /// <summary>The session, device and network that the event came from.</summary>
     public required Source Source { get; init; }
 
-    /// <summary>When the customer placed it: event time, UTC.</summary>
+    /// <summary>The event time at which the customer placed the order, in UTC.</summary>
     public required DateTimeOffset PlacedAt { get; init; }
 
     /// <summary>When ingestion received it, UTC.</summary>
     public required DateTimeOffset ReceivedAt { get; init; }
 
-    /// <summary>Part of a history import: changes state, raises nothing.</summary>
+    /// <summary>
+    /// True if the event is part of a history import. It updates state but triggers no alerts or notifications.
+    /// </summary>
     public bool Backfill { get; init; }
 
-    /// <summary>Customer id, else anonymous id, else order id.</summary>
+    /// <summary>The partition key: the customer id, or else the anonymous id, or else the order id.</summary>
     public required string PartitionKey { get; init; }
 
-    /// <summary>W3C trace context of the request that brought it; null if not sampled.</summary>
+    /// <summary>The W3C trace context of the request that sent the event; null if not sampled.</summary>
     public string? TraceParent { get; init; }
 }
 
@@ -68,12 +70,12 @@ public sealed record OrderLine
     /// <summary>Price of one unit, as paid.</summary>
     public required Money UnitPrice { get; init; }
 
-    /// <summary>Price of one unit without its discount; null if the shop did not state it.</summary>
+    /// <summary>The unit price before discounts; null if not provided.</summary>
     public Money? ListPrice { get; init; }
 
-    /// <summary>What one unit costs the shop; null if not stated.</summary>
+    /// <summary>The shop's cost per unit; null if not provided.</summary>
     public Money? Cost { get; init; }
 
-    /// <summary>Code that lowered the price of this line; null if none was stated.</summary>
+    /// <summary>The coupon code applied to this line; null if not provided.</summary>
     public string? Coupon { get; init; }
 }

@@ -3,25 +3,25 @@ namespace Ecom.Contracts.Orders;
 /// <summary>Goods were returned, or money was refunded. Published by ingestion.</summary>
 public sealed record OrderRefunded
 {
-    /// <summary>Unique id, given by ingestion; also the message id.</summary>
+    /// <summary>The unique event id, assigned by ingestion. It is also the message id.</summary>
     public required Guid EventId { get; init; }
 
-    /// <summary>The shop's number of the refund; one order can have several.</summary>
+    /// <summary>The shop's id for the refund. An order can have several refunds.</summary>
     public required string RefundId { get; init; }
 
-    /// <summary>The order it belongs to; null if the shop did not say.</summary>
+    /// <summary>The id of the refunded order; null if not provided.</summary>
     public string? OrderId { get; init; }
 
     /// <summary>Known customer; null if unknown.</summary>
     public string? CustomerId { get; init; }
 
-    /// <summary>Browser id; null if not stated.</summary>
+    /// <summary>The browser id; null if not provided.</summary>
     public string? AnonymousId { get; init; }
 
     /// <summary>Returned goods, quantities positive; empty if only money was refunded.</summary>
     public required IReadOnlyList<OrderLine> Lines { get; init; }
 
-    /// <summary>Money that went back, positive.</summary>
+    /// <summary>The refunded amount, as a positive value.</summary>
     public required Money Total { get; init; }
 
     /// <summary>The refunded tax; null if the sender did not provide it.</summary>
@@ -36,12 +36,14 @@ public sealed record OrderRefunded
     /// <summary>When ingestion received it, UTC.</summary>
     public required DateTimeOffset ReceivedAt { get; init; }
 
-    /// <summary>Part of a history import: changes state, raises nothing.</summary>
+    /// <summary>
+    /// True if the event is part of a history import. It updates state but triggers no alerts or notifications.
+    /// </summary>
     public bool Backfill { get; init; }
 
-    /// <summary>Customer id, else order id, else refund id.</summary>
+    /// <summary>The partition key: the customer id, or else the order id, or else the refund id.</summary>
     public required string PartitionKey { get; init; }
 
-    /// <summary>W3C trace context of the request that brought it; null if not sampled.</summary>
+    /// <summary>The W3C trace context of the request that sent the event; null if not sampled.</summary>
     public string? TraceParent { get; init; }
 }

@@ -2,25 +2,25 @@ using Ecom.Contracts.Orders;
 
 namespace Ecom.Contracts.Payments;
 
-/// <summary>Somebody tried to pay. Published once per payment id by ingestion; what fraud decides on.</summary>
+/// <summary>A payment was attempted. Published by ingestion once per payment id, and assessed by fraud.</summary>
 public sealed record PaymentAttempted
 {
-    /// <summary>Unique id, given by ingestion; also the message id.</summary>
+    /// <summary>The unique event id, assigned by ingestion. It is also the message id.</summary>
     public required Guid EventId { get; init; }
 
     /// <summary>The shop's payment id, unique, 1–100 characters.</summary>
     public required string PaymentId { get; init; }
 
-    /// <summary>The order it pays; null if not known yet.</summary>
+    /// <summary>The id of the order being paid; null if not known yet.</summary>
     public string? OrderId { get; init; }
 
     /// <summary>Known customer; null if anonymous.</summary>
     public string? CustomerId { get; init; }
 
-    /// <summary>Browser id; null if not stated.</summary>
+    /// <summary>The browser id; null if not provided.</summary>
     public string? AnonymousId { get; init; }
 
-    /// <summary>What is to be paid.</summary>
+    /// <summary>The amount of the payment.</summary>
     public required Money Amount { get; init; }
 
     /// <summary>Keyed hash of the card or account; null if not a card.</summary>
@@ -44,46 +44,54 @@ public sealed record PaymentAttempted
     /// <summary>ISO 3166 shipping country; null if unknown.</summary>
     public string? ShippingCountry { get; init; }
 
-    /// <summary>Keyed hash of the billing address as one text, letters and digits only; null if not stated.</summary>
+    /// <summary>
+    /// The keyed hash of the billing address, using only its letters and digits; null if not provided.
+    /// </summary>
     public string? BillingAddressHash { get; init; }
 
-    /// <summary>Keyed hash of the shipping address, made like the billing one's; null if not stated.</summary>
+    /// <summary>
+    /// The keyed hash of the shipping address, using only its letters and digits; null if not provided.
+    /// </summary>
     public string? ShippingAddressHash { get; init; }
 
-    /// <summary>Merchant or card terminal that takes it, 1–100 characters; null if the shop has but one.</summary>
+    /// <summary>
+    /// The merchant or card terminal that receives the payment, 1–100 characters; null if the shop has only one.
+    /// </summary>
     public string? TerminalId { get; init; }
 
-    /// <summary>The first six to eight digits of the card's number, which name its bank; null if unknown.</summary>
+    /// <summary>
+    /// The bank identification number, which is the first six to eight digits of the card number; null if unknown.
+    /// </summary>
     public string? CardBin { get; init; }
 
     /// <summary>"credit", "debit" or "prepaid"; null if unknown.</summary>
     public string? CardFunding { get; init; }
 
     /// <summary>
-    /// What the bank said of the billing address (AVS): "match", "partial", "mismatch" or "unchecked"; null if unknown.
+    /// The result of the billing address check (AVS): "match", "partial", "mismatch" or "unchecked"; null if unknown.
     /// </summary>
     public string? AddressCheck { get; init; }
 
     /// <summary>
-    /// What the bank said of the card's code (CVC): "match", "mismatch" or "unchecked"; null if unknown.
+    /// The result of the security code check (CVC): "match", "mismatch" or "unchecked"; null if unknown.
     /// </summary>
     public string? CodeCheck { get; init; }
 
     /// <summary>
-    /// The result of 3-D Secure: "authenticated", "attempted", "failed" or "unavailable"; null if it was not asked.
+    /// The result of 3-D Secure: "authenticated", "attempted", "failed" or "unavailable"; null if it was not requested.
     /// </summary>
     public string? Authentication { get; init; }
 
-    /// <summary>What is paid for; empty if not stated.</summary>
+    /// <summary>The goods being paid for; empty if not provided.</summary>
     public IReadOnlyList<OrderLine> Goods { get; init; } = [];
 
-    /// <summary>How much of it is for gift cards; null if not stated.</summary>
+    /// <summary>The part of the amount that buys gift cards; null if not provided.</summary>
     public Money? GiftCards { get; init; }
 
-    /// <summary>Whether the processor took it; null if not known yet.</summary>
+    /// <summary>Whether the processor accepted the payment; null if not known yet.</summary>
     public bool? Succeeded { get; init; }
 
-    /// <summary>Session, device and network.</summary>
+    /// <summary>The session, device and network that the event came from.</summary>
     public required Source Source { get; init; }
 
     /// <summary>Event time, UTC.</summary>
@@ -92,12 +100,14 @@ public sealed record PaymentAttempted
     /// <summary>When ingestion received it, UTC.</summary>
     public required DateTimeOffset ReceivedAt { get; init; }
 
-    /// <summary>Part of a history import: changes state, raises nothing.</summary>
+    /// <summary>
+    /// True if the event is part of a history import. It updates state but triggers no alerts or notifications.
+    /// </summary>
     public bool Backfill { get; init; }
 
-    /// <summary>Customer id, else card hash, else payment id.</summary>
+    /// <summary>The partition key: the customer id, or else the card hash, or else the payment id.</summary>
     public required string PartitionKey { get; init; }
 
-    /// <summary>W3C trace context of the request that brought it; null if not sampled.</summary>
+    /// <summary>The W3C trace context of the request that sent the event; null if not sampled.</summary>
     public string? TraceParent { get; init; }
 }

@@ -1,31 +1,38 @@
 namespace Ecom.Contracts.Payments;
 
 /// <summary>
-/// A bank or cardholder disputed a payment: the label "fraud", which arrives weeks late. Published by ingestion.
+/// A bank or cardholder disputed a payment. This is the fraud label, which arrives weeks after the payment. Published
+/// by ingestion.
 /// </summary>
 public sealed record PaymentDisputed
 {
-    /// <summary>Unique id, given by ingestion; also the message id.</summary>
+    /// <summary>The unique event id, assigned by ingestion. It is also the message id.</summary>
     public required Guid EventId { get; init; }
 
     /// <summary>The disputed payment.</summary>
     public required string PaymentId { get; init; }
 
-    /// <summary>Reason as stated, for example "fraudulent" or "product_not_received"; null if none.</summary>
+    /// <summary>
+    /// The reason provided, for example "fraudulent" or "product_not_received"; null if there is none.
+    /// </summary>
     public string? Reason { get; init; }
 
-    /// <summary>When the dispute reached the shop: event time, UTC. The label counts from here on.</summary>
+    /// <summary>
+    /// The event time at which the shop received the dispute, in UTC. The label applies from this time.
+    /// </summary>
     public required DateTimeOffset DisputedAt { get; init; }
 
     /// <summary>When ingestion received it, UTC.</summary>
     public required DateTimeOffset ReceivedAt { get; init; }
 
-    /// <summary>Part of a history import: changes state, raises nothing.</summary>
+    /// <summary>
+    /// True if the event is part of a history import. It updates state but triggers no alerts or notifications.
+    /// </summary>
     public bool Backfill { get; init; }
 
-    /// <summary>Payment id.</summary>
+    /// <summary>The partition key, which is the payment id.</summary>
     public required string PartitionKey { get; init; }
 
-    /// <summary>W3C trace context of the request that brought it; null if not sampled.</summary>
+    /// <summary>The W3C trace context of the request that sent the event; null if not sampled.</summary>
     public string? TraceParent { get; init; }
 }

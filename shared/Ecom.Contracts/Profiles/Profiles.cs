@@ -12,10 +12,10 @@ public sealed record CustomerProfileChanged
     /// <summary>When the last order was placed, UTC; null if none.</summary>
     public DateTimeOffset? LastOrderAt { get; init; }
 
-    /// <summary>Orders so far.</summary>
+    /// <summary>The number of orders so far.</summary>
     public required int Orders { get; init; }
 
-    /// <summary>Money spent so far, minor units of the base currency, refunds taken off.</summary>
+    /// <summary>The total spent so far minus refunds, in minor units of the base currency.</summary>
     public required long Spent { get; init; }
 
     /// <summary>When the change was made, UTC.</summary>
@@ -23,8 +23,8 @@ public sealed record CustomerProfileChanged
 }
 
 /// <summary>
-/// Segments that customers are in without having done anything: another segmentation was promoted, history was
-/// imported, time went by. Published by profiling for those who keep a copy; it is no reason to contact anybody.
+/// Segments were assigned without any customer activity, because a new segmentation was promoted, history was imported
+/// or time passed. Published by profiling for consumers that store a copy. It should not trigger messages to customers.
 /// </summary>
 public sealed record SegmentsAssigned
 {
@@ -48,7 +48,7 @@ public sealed record AssignedSegment
     public required string Segment { get; init; }
 }
 
-/// <summary>A customer came into a segment. Published by profiling, never for imported history.</summary>
+/// <summary>A customer entered a segment. Published by profiling, never for imported history.</summary>
 public sealed record CustomerEnteredSegment
 {
     /// <summary>Customer id.</summary>
@@ -60,11 +60,11 @@ public sealed record CustomerEnteredSegment
     /// <summary>Version of the segmentation model.</summary>
     public required int ModelVersion { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the customer entered the segment, in UTC.</summary>
     public required DateTimeOffset EnteredAt { get; init; }
 }
 
-/// <summary>A customer went out of a segment. Published by profiling, never for imported history.</summary>
+/// <summary>A customer left a segment. Published by profiling, never for imported history.</summary>
 public sealed record CustomerLeftSegment
 {
     /// <summary>Customer id.</summary>
@@ -76,17 +76,17 @@ public sealed record CustomerLeftSegment
     /// <summary>Version of the segmentation model.</summary>
     public required int ModelVersion { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the customer entered the segment, in UTC.</summary>
     public required DateTimeOffset LeftAt { get; init; }
 }
 
-/// <summary>A customer came into an audience. Published by profiling, never for imported history.</summary>
+/// <summary>A customer entered an audience. Published by profiling, never for imported history.</summary>
 public sealed record CustomerEnteredAudience
 {
-    /// <summary>The audience.</summary>
+    /// <summary>The id of the audience.</summary>
     public required Guid AudienceId { get; init; }
 
-    /// <summary>Its name.</summary>
+    /// <summary>The name of the audience.</summary>
     public required string Audience { get; init; }
 
     /// <summary>The purpose that the customer consented to.</summary>
@@ -95,31 +95,35 @@ public sealed record CustomerEnteredAudience
     /// <summary>Customer id.</summary>
     public required string CustomerId { get; init; }
 
-    /// <summary>Why: "behaviour", "time", "consent", or "model" for another segmentation; there may be more.</summary>
+    /// <summary>
+    /// The cause: "behaviour", "time", "consent", or "model" for a new segmentation. More values may be added.
+    /// </summary>
     public required string Cause { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the customer entered the segment, in UTC.</summary>
     public required DateTimeOffset EnteredAt { get; init; }
 }
 
-/// <summary>A customer went out of an audience. Published by profiling, never for imported history.</summary>
+/// <summary>A customer left an audience. Published by profiling, never for imported history.</summary>
 public sealed record CustomerLeftAudience
 {
-    /// <summary>The audience.</summary>
+    /// <summary>The id of the audience.</summary>
     public required Guid AudienceId { get; init; }
 
-    /// <summary>Its name.</summary>
+    /// <summary>The name of the audience.</summary>
     public required string Audience { get; init; }
 
-    /// <summary>What its members are written to for.</summary>
+    /// <summary>The purpose for which the audience's members are contacted.</summary>
     public required string Purpose { get; init; }
 
     /// <summary>Customer id.</summary>
     public required string CustomerId { get; init; }
 
-    /// <summary>Why: "behaviour", "time", "consent", or "model" for another segmentation; there may be more.</summary>
+    /// <summary>
+    /// The cause: "behaviour", "time", "consent", or "model" for a new segmentation. More values may be added.
+    /// </summary>
     public required string Cause { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the customer entered the segment, in UTC.</summary>
     public required DateTimeOffset LeftAt { get; init; }
 }

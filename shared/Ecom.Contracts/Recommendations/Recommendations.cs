@@ -1,21 +1,22 @@
 namespace Ecom.Contracts.Recommendations;
 
 /// <summary>
-/// Answers that were given, batched. Published by recommendation; joins with later clicks by the answer's id.
+/// A batch of recommendation responses that were served. Published by recommendation. Later clicks refer to a response
+/// by its id.
 /// </summary>
 public sealed record RecommendationsServed
 {
-    /// <summary>1 to 100 answers.</summary>
+    /// <summary>The responses, from 1 to 100.</summary>
     public required IReadOnlyList<ServedRecommendation> Answers { get; init; }
 }
 
-/// <summary>One answer of the recommendation service.</summary>
+/// <summary>One response of the recommendation service.</summary>
 public sealed record ServedRecommendation
 {
-    /// <summary>Id of the answer, sent back by the storefront with later events.</summary>
+    /// <summary>The id of the response, which the storefront sends back with later events.</summary>
     public required string RecommendationId { get; init; }
 
-    /// <summary>Placement asked for.</summary>
+    /// <summary>The requested placement.</summary>
     public required string Placement { get; init; }
 
     /// <summary>Customer; null if anonymous.</summary>
@@ -24,31 +25,35 @@ public sealed record ServedRecommendation
     /// <summary>Products in the order shown.</summary>
     public required IReadOnlyList<string> ProductIds { get; init; }
 
-    /// <summary>Model version behind it; null for a fallback without model.</summary>
+    /// <summary>The model version that produced the response; null for a fallback without a model.</summary>
     public int? ModelVersion { get; init; }
 
-    /// <summary>Which list answered: "personal", "session", "similar", "popular"….</summary>
+    /// <summary>
+    /// The list that the products came from, for example "personal", "session", "similar" or "popular".
+    /// </summary>
     public required string Source { get; init; }
 
-    /// <summary>Experiment that the answer belongs to; null if none.</summary>
+    /// <summary>The experiment that the response belongs to; null if there is none.</summary>
     public string? Experiment { get; init; }
 
     /// <summary>Arm of the experiment; null if none.</summary>
     public string? Arm { get; init; }
 
-    /// <summary>Probability with which a visitor is given this arm; null without experiment.</summary>
+    /// <summary>The probability that a visitor is assigned to this arm; null without an experiment.</summary>
     public double? Propensity { get; init; }
 
     /// <summary>
-    /// For each product, the probability with which it stood at its position; null when nothing was left to chance.
+    /// The probability of each product appearing at its position; null if the response was not randomized.
     /// </summary>
     public IReadOnlyList<double>? Propensities { get; init; }
 
-    /// <summary>When, UTC.</summary>
+    /// <summary>When the response was served, in UTC.</summary>
     public required DateTimeOffset ServedAt { get; init; }
 }
 
-/// <summary>Lists of a model version are complete and in service. Published by recommendation.</summary>
+/// <summary>
+/// The recommendation lists of a model version are complete and being served. Published by recommendation.
+/// </summary>
 public sealed record RecommendationsRefreshed
 {
     /// <summary>The model version the lists were made with.</summary>
@@ -57,10 +62,10 @@ public sealed record RecommendationsRefreshed
     /// <summary>Trainer that made the model.</summary>
     public required string Trainer { get; init; }
 
-    /// <summary>Customers with a list.</summary>
+    /// <summary>The number of customers with a list.</summary>
     public required int Customers { get; init; }
 
-    /// <summary>Products with a list of similar products.</summary>
+    /// <summary>The number of products with a list of similar products.</summary>
     public required int Products { get; init; }
 
     /// <summary>When the switch happened, UTC.</summary>

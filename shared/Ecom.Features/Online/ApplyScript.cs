@@ -5,19 +5,20 @@ using System.Text;
 
 namespace Ecom.Features.Online;
 
-/// <summary>The one script that changes a stored state of a kind.</summary>
+/// <summary>The Lua script that applies a delta to the stored state of one entity kind.</summary>
 /// <remarks>
 /// <para>
-/// KEYS: state, applied ids. ARGV: count of message ids and the ids, now (ms), then three groups of a count and that
-/// many pairs: fields to add to, fields where the greater text stays, fields where the greater number stays. Answers 1
-/// if all messages were new; else it changes nothing and answers with the ids that were applied before.
+/// KEYS are the state and the applied ids. ARGV is the number of message ids, the ids, the current time (ms), and three
+/// groups of a count followed by that many pairs: fields to increment, fields that keep the greater text, and fields
+/// that keep the greater number. The script returns 1 if all messages were new. Otherwise it changes nothing and
+/// returns the ids that were already applied.
 /// </para>
 /// <para>
-/// A new state is written as it comes. Sums never become Lua numbers: HINCRBY is exact in 64 bits. Texts are compared
-/// byte by byte, because Lua's own comparison depends on the locale. Unreachable fields are dropped when the hash has
-/// doubled since the last time, which costs a constant per added field; what is left over meanwhile is dropped by the
-/// reader. Expiry is renewed, and old ids are dropped, once a day. Fields are read and written a thousand at a time,
-/// since Lua unpacks some thousand values at most.
+/// A new state is written as is. Sums never become Lua numbers, because HINCRBY is exact in 64 bits. Texts are compared
+/// byte by byte, because Lua's comparison depends on the locale. Expired fields are dropped when the hash has doubled
+/// since the last pruning, which costs constant time per added field, and readers drop any that remain. Expiry is
+/// renewed and old ids are dropped once a day. Fields are read and written a thousand at a time, because Lua can unpack
+/// only a few thousand values.
 /// </para>
 /// </remarks>
 internal sealed class ApplyScript
@@ -154,15 +155,15 @@ internal sealed class ApplyScript
         return 1
         """;
 
-    // Most visitors never return, so their ids go long before their state. Not after a week, since the system may be
-    // switched off for longer with messages under way.
+    // Most visitors never return, so their applied ids expire long before their state. A week would be too short,
+    // because the system may be down for longer with messages in flight.
     private const long LongestIdsLifetimeMs = 35 * TimeSpan.MillisecondsPerDay;
 
-    /// <summary>Makes the script of a kind: what its definitions say stands in it.</summary>
-    /// <param name="retention">How long fields are kept, by definition: <see cref="Retention.Encode"/>.</param>
+    /// <summary>Creates the script for one entity kind, with its retention settings embedded.</summary>
+    /// <param name="retention">The retention of fields per definition, from <see cref="Retention.Encode"/>.</param>
     /// <param name="lifetime">Time to live of the state.</param>
-    /// <param name="kept">How long ids are kept.</param>
-    /// <param name="cap">Most members of a distinct count.</param>
+    /// <param name="kept">How long applied ids are retained.</param>
+    /// <param name="cap">The maximum number of members of a distinct count.</param>
     [SuppressMessage("Security", "CA5350", Justification = "Redis names scripts by their SHA-1.")]
     public ApplyScript(string retention, TimeSpan lifetime, TimeSpan kept, int cap)
     {
@@ -175,9 +176,9 @@ internal sealed class ApplyScript
         Hash = SHA1.HashData(Encoding.UTF8.GetBytes(Text));
     }
 
-    /// <summary>The script.</summary>
+    /// <summary>The script's source.</summary>
     public string Text { get; }
 
-    /// <summary>What Redis knows it by once it was sent.</summary>
+    /// <summary>The SHA-1 hash by which Redis identifies the loaded script.</summary>
     public byte[] Hash { get; }
 }

@@ -5,15 +5,16 @@ using StackExchange.Redis;
 namespace Ecom.Features.Online;
 
 /// <summary>
-/// Feature states in Redis by generation: the active one is read; it and the one that is being built are written.
+/// Accesses feature states in Redis across generations. Reads use the active generation, and writes also go to the one
+/// being built.
 /// </summary>
-/// <param name="redis">Redis.</param>
-/// <param name="bulk">Another connection to it, so that reads do not queue behind large writes.</param>
+/// <param name="redis">The Redis connection.</param>
+/// <param name="bulk">A second connection, so that reads do not queue behind large writes.</param>
 /// <param name="set">The definitions.</param>
-/// <param name="prefix">Start of every key, for example <c>feature-store</c>; one owner a prefix.</param>
+/// <param name="prefix">The prefix of every key, for example <c>feature-store</c>. Each prefix has one owner.</param>
 /// <param name="written">Numbers of the generations that are written, the active one first.</param>
-/// <param name="refresh">Makes sure before each write that <paramref name="written"/> is fresh.</param>
-/// <param name="clock">Stamps applied ids, and tells what is past.</param>
+/// <param name="refresh">Refreshes <paramref name="written"/> if needed before each write.</param>
+/// <param name="clock">The clock for the timestamps of applied ids and for expiry.</param>
 public sealed class OnlineFeatures(
     IConnectionMultiplexer redis,
     Func<IDatabase> bulk,
@@ -31,24 +32,25 @@ public sealed class OnlineFeatures(
     /// <summary>The definitions.</summary>
     public FeatureSet Set => set;
 
-    /// <summary>The generation that is read.</summary>
+    /// <summary>The store of the active generation, which serves reads.</summary>
     public RedisFeatureStore Active => InGeneration(written()[0]);
 
-    /// <summary>One generation, for the job that fills it.</summary>
+    /// <summary>Returns the store of one generation, for the job that fills it.</summary>
     public RedisFeatureStore InGeneration(int generation) => _stores.GetOrAdd(
         generation, number => new RedisFeatureStore(redis.GetDatabase(), set, prefix, number, clock, bulk));
 
-    /// <summary>The same definitions, and no generation that is read or written.</summary>
+    /// <summary>Returns an instance with the same definitions and no generations to read or write.</summary>
     public OnlineFeatures WithoutWriting() =>
         new(redis, bulk, set, prefix, () => [], _ => ValueTask.CompletedTask, clock);
 
-    /// <summary>What messages add for an owner that reads only the present.</summary>
+    /// <summary>Folds messages into deltas for a service that reads only current values.</summary>
     public IReadOnlyList<EntityDelta> FoldForNow(
         IReadOnlyList<KeyValuePair<Guid, IReadOnlyList<ShopEvent>>> messages) => set.Fold(messages, clock.GetUtcNow());
 
     /// <summary>Adds deltas to the active generation and to the one that is being built.</summary>
-    /// <exception cref="RedisException">Redis failed. Some deltas may be in; applying all again adds the
-    /// others.</exception>
+    /// <exception cref="RedisException">
+    /// Redis failed. Some deltas may have been applied, and applying all again adds only the rest.
+    /// </exception>
     public async Task ApplyAsync(IReadOnlyList<EntityDelta> deltas, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(deltas);
@@ -64,7 +66,7 @@ public sealed class OnlineFeatures(
         }
     }
 
-    /// <summary>Takes entities out of every generation that is written.</summary>
+    /// <summary>Removes entities from every generation that is written.</summary>
     public async Task RemoveAsync(IReadOnlyList<EntityKey> entities, CancellationToken cancellation)
     {
         await refresh(cancellation);
@@ -84,7 +86,7 @@ public sealed class OnlineFeatures(
         }
     }
 
-    /// <summary>Takes an id out of the distinct counts of entities, in every generation that is written.</summary>
+    /// <summary>Removes an id from the entities' distinct counts in every generation that is written.</summary>
     public async Task RemoveMemberAsync(
         IReadOnlyList<EntityKey> entities, string member, CancellationToken cancellation)
     {
@@ -95,13 +97,17 @@ public sealed class OnlineFeatures(
         }
     }
 
-    /// <summary>Compares the stored states of two generations, bit for bit. Nobody may write meanwhile.</summary>
-    /// <remarks>What no read can reach any more does not count: it may have expired in one of them.</remarks>
+    /// <summary>
+    /// Compares the stored states of two generations exactly. No writes may happen during the comparison.
+    /// </summary>
+    /// <remarks>
+    /// Data that no read can use any more is ignored, because it may have expired in only one generation.
+    /// </remarks>
     /// <param name="primaries">The servers that hold all keys.</param>
-    /// <param name="one">A generation.</param>
-    /// <param name="other">Another one.</param>
-    /// <param name="limit">How many entities of each are looked at, in no stated order.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="one">The first generation.</param>
+    /// <param name="other">The second generation.</param>
+    /// <param name="limit">The maximum number of entities to take from each generation, in no particular order.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     /// <returns>How many entities were compared, and which ones differed.</returns>
     public async Task<(int Compared, IReadOnlyList<EntityKey> Differing)> CompareAsync(
         IEnumerable<IServer> primaries, int one, int other, int limit, CancellationToken cancellation)

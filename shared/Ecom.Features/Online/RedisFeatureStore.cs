@@ -5,27 +5,28 @@ using StackExchange.Redis;
 
 namespace Ecom.Features.Online;
 
-/// <summary>Feature states in Redis: one hash per entity and generation.</summary>
+/// <summary>Stores feature states in Redis, with one hash per entity and generation.</summary>
 /// <remarks>
 /// <para>
-/// Keys: <c>prefix:g1:{customer:42}</c> holds the state, <c>prefix:g1:{customer:42}:applied</c> the ids of the
-/// messages in it, by the time they were applied. Both share a hash tag, so that one script changes them together and
-/// a cluster works.
+/// The key <c>prefix:g1:{customer:42}</c> holds the state, and <c>prefix:g1:{customer:42}:applied</c> holds the ids of
+/// its messages with the time they were applied. Both share a hash tag, so one script can change them together, even in
+/// a cluster.
 /// </para>
 /// <para>
-/// A message counts once for each entity, in whatever order and however often it comes, as long as it comes again
-/// within
-/// <see cref="AppliedKept"/> of its first application; after that it would count again, so callers keep an inbox of
-/// their own and rebuild a generation when in doubt. Keys expire when nothing was added for the longest window of
-/// their kind and seven days; ids after 35 days at the latest.
+/// A message counts once per entity, regardless of order and redeliveries, if it is redelivered within
+/// <see cref="AppliedKept"/> of its first application. After that it would count again, so callers keep their own inbox
+/// and rebuild a generation when in doubt. Keys expire after the longest window of their kind plus seven days without
+/// writes, and applied ids after at most 35 days.
 /// </para>
-/// <para>Thread-safe. Each call is one span, and most are one pipelined round trip (two with anonymous ids).</para>
+/// <para>
+/// Thread-safe. Each call is one span, and most are one pipelined round trip (two with anonymous ids).
+/// </para>
 /// </remarks>
-/// <param name="database">Redis.</param>
+/// <param name="database">The Redis database.</param>
 /// <param name="set">The definitions.</param>
-/// <param name="prefix">Start of every key, for example <c>feature-store</c>; one owner a prefix.</param>
-/// <param name="generation">Which generation of state is read and written, from 1.</param>
-/// <param name="clock">Stamps applied ids.</param>
+/// <param name="prefix">The prefix of every key, for example <c>feature-store</c>. Each prefix has one owner.</param>
+/// <param name="generation">The generation of state to read and write, starting at 1.</param>
+/// <param name="clock">The clock for the timestamps of applied ids.</param>
 /// <param name="bulk">Another connection to Redis, so that reads do not queue behind large writes.</param>
 public sealed class RedisFeatureStore(
     IDatabase database, FeatureSet set, string prefix, int generation, TimeProvider clock, Func<IDatabase>? bulk = null)
@@ -33,10 +34,11 @@ public sealed class RedisFeatureStore(
     /// <summary>Name of the activity source of every round trip.</summary>
     public const string ActivitySourceName = "Ecom.Features";
 
-    /// <summary>How long the id of an applied message is kept: 7 days.</summary>
+    /// <summary>How long the id of an applied message is retained: 7 days.</summary>
     public static readonly TimeSpan AppliedKept = TimeSpan.FromDays(7);
 
-    // Deltas that take Redis a few milliseconds, and deltas that it answers well within the client's timeout.
+    // The first limit is what Redis applies in a few milliseconds. The second is what it applies well within the
+    // client's timeout.
     private const int MostBesideReads = 64;
     private const int MostAtOnce = 2_000;
 
@@ -59,21 +61,22 @@ public sealed class RedisFeatureStore(
     /// <summary>The definitions.</summary>
     public FeatureSet Set => set;
 
-    /// <summary>Which generation of state this reads and writes.</summary>
+    /// <summary>The generation of state that this store reads and writes.</summary>
     public int Generation => generation;
 
-    /// <summary>The same store on another generation.</summary>
+    /// <summary>Returns the same store for another generation.</summary>
     public RedisFeatureStore InGeneration(int other) => new(database, set, prefix, other, clock, bulk);
 
     /// <summary>The key of an entity's state.</summary>
     public string KeyOf(EntityKey entity) => $"{_prefixes[(int)entity.Kind]}{entity.Id}}}";
 
-    /// <summary>Adds deltas, each once.</summary>
+    /// <summary>Applies deltas idempotently.</summary>
     /// <returns>
-    /// How many messages were new, summed over the entities; those without counts or sums always are.
+    /// The number of new messages, summed over the entities. Messages that change no count or sum always count as new.
     /// </returns>
-    /// <exception cref="RedisException">Redis failed. Some deltas may be in; applying all again adds the
-    /// others.</exception>
+    /// <exception cref="RedisException">
+    /// Redis failed. Some deltas may have been applied, and applying all again adds only the rest.
+    /// </exception>
     public async Task<int> ApplyAsync(IReadOnlyList<EntityDelta> deltas, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(deltas);
@@ -95,10 +98,12 @@ public sealed class RedisFeatureStore(
     }
 
     /// <summary>Reads the states of entities, in their order; an unknown entity has an empty state.</summary>
-    /// <remarks>A customer's state includes those of its anonymous ids; they stay apart in Redis.</remarks>
+    /// <remarks>
+    /// A customer's state includes the states of its anonymous ids, which are stored separately in Redis.
+    /// </remarks>
     /// <param name="entities">The entities.</param>
     /// <param name="cancellation">Checked before the round trip.</param>
-    /// <param name="also">Adds what else is asked to each round trip, after the states.</param>
+    /// <param name="also">Adds further commands to each round trip, after the state reads.</param>
     public async Task<IReadOnlyList<EntityState>> ReadAsync(
         IReadOnlyList<EntityKey> entities, CancellationToken cancellation, Action<IBatch>? also = null)
     {
@@ -121,7 +126,7 @@ public sealed class RedisFeatureStore(
         return states;
     }
 
-    /// <summary>Reads one state as it is stored: without its anonymous ids.</summary>
+    /// <summary>Reads one state as stored, without merging its anonymous ids.</summary>
     public async Task<EntityState> ReadStoredAsync(EntityKey entity, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
@@ -129,7 +134,7 @@ public sealed class RedisFeatureStore(
         return (await ReadStoredAsync([entity]))[0];
     }
 
-    /// <summary>Removes entities: for erasure.</summary>
+    /// <summary>Removes entities for an erasure.</summary>
     public async Task RemoveAsync(IReadOnlyList<EntityKey> entities, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(entities);
@@ -149,7 +154,7 @@ public sealed class RedisFeatureStore(
         await database.KeyDeleteAsync(AppliedKeyOf(entity));
     }
 
-    /// <summary>Takes a person's id out of what other entities hold of it: members of distinct counts, links.</summary>
+    /// <summary>Removes a person's id from other entities' distinct counts and links.</summary>
     /// <param name="entities">The entities that may hold it.</param>
     /// <param name="member">The id, for example of an erased customer.</param>
     /// <param name="cancellation">Checked before the round trip.</param>
@@ -178,8 +183,8 @@ public sealed class RedisFeatureStore(
         return span;
     }
 
-    // All messages of an entity in one script, all entities in one round trip. Returns how many messages were new.
-    // What needs another round trip is added to the list.
+    // Applies all messages of an entity in one script and all entities in one round trip. Returns the number of new
+    // messages, and adds deltas that need another round trip to the list.
     private async Task<int> ApplyTogetherAsync(EntityDelta[] deltas, List<EntityDelta> again)
     {
         var batch = (deltas.Length > MostBesideReads && bulk is not null ? bulk() : database).CreateBatch();

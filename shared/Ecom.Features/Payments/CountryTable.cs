@@ -2,10 +2,11 @@ using System.Globalization;
 
 namespace Ecom.Features.Payments;
 
-/// <summary>Where countries lie, for how fast a customer would have had to travel.</summary>
+/// <summary>Holds the positions of countries, to compute how fast a customer would have had to travel.</summary>
 /// <remarks>
-/// One point a country, so distances of neighbours and of large countries say little: rules ask for far ones. Distances
-/// are those of great circles on a sphere of 6,371 km (haversine). Immutable and thread-safe.
+/// Each country is a single point, so distances between neighbours or large countries are rough, and rules should use
+/// only long distances. Distances are great circles on a sphere with a radius of 6,371 km (haversine). Immutable and
+/// thread-safe.
 /// </remarks>
 public sealed class CountryTable
 {
@@ -14,12 +15,12 @@ public sealed class CountryTable
 
     private CountryTable(Dictionary<string, (double, double)> positions) => _positions = positions;
 
-    /// <summary>How many countries it knows.</summary>
+    /// <summary>The number of countries in the table.</summary>
     public int Count => _positions.Count;
 
     /// <summary>Reads a table: lines of <c>code,latitude,longitude</c>, for example <c>GB,54.0,-2.5</c>.</summary>
-    /// <param name="lines">The lines; empty ones, and such that begin with #, are passed over.</param>
-    /// <exception cref="FormatException">A line is none; says which and why.</exception>
+    /// <param name="lines">The lines. Empty lines and lines that start with # are skipped.</param>
+    /// <exception cref="FormatException">A line is invalid. The message says which and why.</exception>
     public static CountryTable Read(IEnumerable<string> lines)
     {
         ArgumentNullException.ThrowIfNull(lines);
@@ -50,8 +51,8 @@ public sealed class CountryTable
 
     /// <summary>Kilometres between two countries.</summary>
     /// <param name="one">ISO 3166-1 code of two letters.</param>
-    /// <param name="other">Another.</param>
-    /// <returns>NaN if the table lacks one of them.</returns>
+    /// <param name="other">The other country's code.</param>
+    /// <returns>NaN if either country is not in the table.</returns>
     public double DistanceKm(string one, string other)
     {
         if (!_positions.TryGetValue(one, out var from) || !_positions.TryGetValue(other, out var to))

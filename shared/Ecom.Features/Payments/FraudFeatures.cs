@@ -4,16 +4,18 @@ using static Ecom.Features.ShopEventKind;
 namespace Ecom.Features.Payments;
 
 /// <summary>
-/// What fraud remembers of customers, cards, devices, addresses, e-mail domains and terminals: on keys of its own.
+/// Defines the features that the fraud service maintains, under its own keys, for customers, cards, devices, addresses,
+/// e-mail domains and terminals.
 /// </summary>
 /// <remarks>
-/// A label is an event of its own, <see cref="PaymentDisputed"/> or <see cref="PaymentCleared"/>, at the moment it
-/// arrived: so windows of labels are windows of arrival, and none counts before it was known. E-mail domains and
-/// terminals have no distinct counts, nor has the shop: half the world would be in them.
+/// A label is a separate event, <see cref="PaymentDisputed"/> or <see cref="PaymentCleared"/>, at the time it arrived.
+/// Label windows therefore use arrival time, and no label counts before it was known. E-mail domains, terminals and the
+/// shop have no distinct counts, because they would have too many members.
 /// </remarks>
 public static class FraudFeatures
 {
-    // Where a device or an address meets a customer: signs of a person at work, not of a page being shown.
+    // The events that link a device or an address to a customer. They indicate a person's action rather than a mere
+    // page view.
     private static readonly ShopEventKind[] _sightings =
         [PaymentAttempted, OrderPlaced, CustomerIdentified, CheckoutStarted, ProductAdded, ProductViewed];
 
@@ -26,7 +28,7 @@ public static class FraudFeatures
         .. OfKnownFrauds(), .. OfShop(),
     ];
 
-    // What the processor says can come after the decision, with the second arrival of a payment.
+    // The processor's result can arrive after the decision, when the payment is sent a second time.
     private static readonly FeatureDefinition[] _outcomes =
     [
         Failures("card_failures", EntityKind.Card, Hours(1), Days(1)),
@@ -43,16 +45,16 @@ public static class FraudFeatures
         Small(Failures("shop_small_failures", EntityKind.Shop, Minutes(10))),
     ];
 
-    /// <summary>All definitions: what is stored and read.</summary>
+    /// <summary>All definitions that are stored and read.</summary>
     public static FeatureSet Set { get; } = new([.. _attempts, .. _outcomes]);
 
-    /// <summary>What a payment's attempt, a label, and every other event, adds.</summary>
+    /// <summary>The definitions that are updated by payment attempts, labels and all other events.</summary>
     public static FeatureSet Attempts { get; } = new(_attempts);
 
-    /// <summary>What a payment's outcome adds.</summary>
+    /// <summary>The definitions that are updated by a payment's outcome.</summary>
     public static FeatureSet Outcomes { get; } = new(_outcomes);
 
-    /// <summary>All definitions, and behind them counts of the shop's own events.</summary>
+    /// <summary>Returns all definitions, followed by counts of the shop's custom events.</summary>
     public static FeatureSet With(IReadOnlyCollection<string> events)
     {
         ArgumentNullException.ThrowIfNull(events);
@@ -145,7 +147,7 @@ public static class FraudFeatures
         Amounts("terminal_amount", EntityKind.Terminal, Days(30)),
     ];
 
-    // Each payment reads and changes this one entity: what is here must stay small.
+    // Every payment reads and updates this single entity, so its state must stay small.
     private static IEnumerable<FeatureDefinition> OfShop() =>
     [
         Payments("shop_payments", EntityKind.Shop, Minutes(10)),
@@ -160,7 +162,8 @@ public static class FraudFeatures
         Frauds("device_frauds", EntityKind.Device, Days(30)),
         Frauds("ip_frauds", EntityKind.Ip, Days(30)),
         Frauds("address_frauds", EntityKind.Address, Days(30)),
-        // Only labels write here: whoever comes back with another account, card and device often keeps the mailbox.
+        // Only labels update this. A fraudster who returns with a new account, card and device often keeps the e-mail
+        // address.
         Frauds("email_frauds", EntityKind.Email, Days(30)),
         Frauds("email_domain_frauds", EntityKind.EmailDomain, Days(7), Days(30)),
         Labels("email_domain_labels", EntityKind.EmailDomain, Days(30)),

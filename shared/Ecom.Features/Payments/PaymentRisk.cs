@@ -1,17 +1,19 @@
 namespace Ecom.Features.Payments;
 
-/// <summary>The numbers that rules and models see of a payment: one computation, online and offline.</summary>
+/// <summary>
+/// Computes the feature vector of a payment for rules and models. The same computation runs online and offline.
+/// </summary>
 /// <remarks>
-/// What is remembered is read as it was one millisecond before the payment, so an event of the same instant is not an
-/// earlier one. The names ending in <c>_with_this</c> say what a distinct count or a mean becomes with the payment.
-/// Money is in minor units of the base currency, spans of time in seconds. NaN is "missing": the payment names no such
-/// entity, or there is nothing to compare with.
+/// State is read as of one millisecond before the payment, so an event at the same instant does not count as earlier.
+/// Names that end in <c>_with_this</c> are distinct counts or means that include the payment. Money is in minor units
+/// of the base currency and durations are in seconds. NaN means missing: the payment has no such entity, or there is
+/// nothing to compare with.
 /// </remarks>
 public static partial class PaymentRisk
 {
     private const string WithThis = "_with_this";
 
-    // Of which other columns are made, or which others say better.
+    // Features that are not columns themselves, because other columns are derived from them or supersede them.
     private static readonly HashSet<string> _inner =
     [
         "customer_payments_14d", "customer_amount_14d", "customer_amount_365d", "customer_log_amount_365d",
@@ -24,7 +26,7 @@ public static partial class PaymentRisk
         "email_domain_labels_30d", "terminal_amount_30d", "terminal_frauds_30d",
     ];
 
-    // Also with the payment; of the last ones, only so.
+    // Distinct counts that get a column including the payment. Those that are also listed above have only that column.
     private static readonly HashSet<string> _counted =
     [
         "card_customers_7d", "card_devices_7d", "card_countries_1d", "device_cards_1h", "device_cards_1d",
@@ -46,7 +48,9 @@ public static partial class PaymentRisk
     public static IReadOnlyList<string> Names { get; } = [.. _columns.Select(column => column.Name)];
 
     /// <summary>Positions of the fifteen features of the Fraud-Detection-Handbook, in its order.</summary>
-    /// <remarks>Its counts of a customer's payments include the payment: they are one more than these.</remarks>
+    /// <remarks>
+    /// The handbook's counts of a customer's payments include the current payment, so they are one higher than these.
+    /// </remarks>
     public static IReadOnlyList<int> Handbook { get; } =
     [
         .. new[]
@@ -60,17 +64,19 @@ public static partial class PaymentRisk
         }.Select(name => Array.FindIndex(_columns, column => column.Name == name)),
     ];
 
-    /// <summary>Positions of the features that no label enters: for models of anomalies.</summary>
+    /// <summary>The positions of the features that do not depend on labels, for anomaly models.</summary>
     public static IReadOnlyList<int> Unlabelled { get; } =
         [.. Enumerable.Range(0, _columns.Length).Where(at => !_columns[at].IsOfLabels)];
 
     /// <summary>Fills in the vector of a payment.</summary>
-    /// <param name="payment">The payment; its amount is in minor units, none is 0.</param>
-    /// <param name="before">States of its entities without it, in any order; what is not there is not known. Of a
-    /// customer and a visitor, the customer counts. They are not changed.</param>
-    /// <param name="vector">Takes the values, as many as there are names.</param>
-    /// <param name="countries">Where countries lie; without it nothing is said of travel.</param>
-    /// <param name="zone">Whose nights and weekends count; UTC if null.</param>
+    /// <param name="payment">The payment. Its amount is in minor units, and a missing amount counts as 0.</param>
+    /// <param name="before">
+    /// The states of the payment's entities before the payment, in any order. Missing states count as empty. A
+    /// customer's state takes precedence over a visitor's. The states are not modified.
+    /// </param>
+    /// <param name="vector">Receives the values, one per feature name.</param>
+    /// <param name="countries">The positions of countries. Without them, the travel features are missing.</param>
+    /// <param name="zone">The time zone for nights and weekends, or null for UTC.</param>
     public static void Fill(
         ShopEvent payment,
         IReadOnlyList<EntityState> before,
@@ -88,15 +94,17 @@ public static partial class PaymentRisk
         }
     }
 
-    /// <summary>Positions of the features of a payment by itself and of entities of some kinds.</summary>
-    /// <param name="kinds">The kinds.</param>
+    /// <summary>
+    /// Returns the positions of the payment's own features and of the features of the given entity kinds.
+    /// </summary>
+    /// <param name="kinds">The entity kinds.</param>
     public static IReadOnlyList<int> Of(params EntityKind[] kinds) =>
     [
         .. Enumerable.Range(0, _columns.Length)
             .Where(at => _columns[at].Kind is not { } kind || kinds.Contains(kind)),
     ];
 
-    // What is remembered, as it is.
+    // The stored features, unchanged.
     private static IEnumerable<Column> OfMemory()
     {
         foreach (var feature in Enum.GetValues<EntityKind>().Where(kind => kind != EntityKind.Visitor)
@@ -136,7 +144,10 @@ public static partial class PaymentRisk
         public DateTime At { get; } =
             TimeZoneInfo.ConvertTimeFromUtc(DateTime.UnixEpoch.AddMilliseconds(payment.AtMs), zone);
 
-        /// <summary>A feature before the payment; its default if nothing is known, NaN if there is no entity.</summary>
+        /// <summary>
+        /// Reads a feature as of before the payment. Returns its default if nothing is known, or NaN if the payment has
+        /// no such entity.
+        /// </summary>
         public double Read(Feature feature)
         {
             var kind = feature.Definition.Entity;
@@ -151,7 +162,7 @@ public static partial class PaymentRisk
             return number ?? double.NaN;
         }
 
-        /// <summary>A distinct count with the payment.</summary>
+        /// <summary>Reads a distinct count that includes the payment.</summary>
         public double ReadWith(Feature feature)
         {
             var kind = feature.Definition.Entity;
@@ -159,14 +170,17 @@ public static partial class PaymentRisk
                 : (Find(kind) ?? new EntityState(FraudFeatures.Set, kind)).NumberWith(feature, payment);
         }
 
-        /// <summary>1 if a distinct count has not seen what the payment has; NaN if it has nothing.</summary>
+        /// <summary>
+        /// Returns 1 if the payment's value is new to a distinct count, 0 if it is not, and NaN if the payment has no
+        /// such value.
+        /// </summary>
         public double IsNew(Feature feature) =>
             !Has(feature.Definition.Entity) || payment.Text(feature.Definition.Of!.Value) is null ? double.NaN
                 : Find(feature.Definition.Entity)?.HasSeen(feature, payment) == true ? 0 : 1;
 
         /// <summary>
-        /// The farthest of the countries that a count has seen lately: its distance, and how fast one would have had to
-        /// travel from there since. NaN without a table, or if a country is not in it.
+        /// Finds the farthest country that a distinct count has seen recently, and returns its distance and the speed
+        /// needed to travel from there. Returns NaN without a table, or if a country is not in it.
         /// </summary>
         public (double Km, double KmPerHour) Travel(Feature countriesSeen, TimeSpan lately)
         {

@@ -6,7 +6,7 @@ public static partial class PaymentRisk
     private const double Day = 86_400;
     private static readonly TimeSpan _travel = TimeSpan.FromDays(1);
 
-    // What the payment says by itself.
+    // The columns derived from the payment alone.
     private static IEnumerable<Column> OfPayment()
     {
         yield return Plain("amount", (in memory) => memory.Amount);
@@ -27,7 +27,7 @@ public static partial class PaymentRisk
         { Kind = EntityKind.Address };
     }
 
-    // What the processor and the shop say of it.
+    // The columns from details that the processor and the shop provide.
     private static IEnumerable<Column> OfProcessor()
     {
         Column Of(string name, Reading read) => new(name, EntityKind.Card, read);
@@ -46,7 +46,7 @@ public static partial class PaymentRisk
 
     private static double Is(string? text, string wanted) => text is null ? double.NaN : text == wanted ? 1 : 0;
 
-    // The amount against what its customer used to pay.
+    // The columns that compare the amount with the customer's past payments.
     private static IEnumerable<Column> OfHabits()
     {
         var recent = Customer("customer_payments_14d");
@@ -82,7 +82,7 @@ public static partial class PaymentRisk
             Deviation(memory.Payment.LogAmount, memory.Read(all), memory.Read(logs), memory.Read(squares)));
     }
 
-    // What else the customer's past says: refunds, what is new to them, and travel.
+    // The other columns from the customer's history: refunds, new devices and locations, and travel.
     private static IEnumerable<Column> OfCustomerPast()
     {
         var allAmount = Customer("customer_amount_365d");
@@ -112,7 +112,7 @@ public static partial class PaymentRisk
         yield return OfCustomer("customer_travel_kmh_1d", (in memory) => memory.Travel(countries, _travel).KmPerHour);
     }
 
-    // The amount against its card and its terminal.
+    // The columns that compare the amount with those of its card and terminal.
     private static IEnumerable<Column> OfCardAndTerminal()
     {
         var cardPayments = Named(EntityKind.Card, "card_payments_30d");
@@ -125,7 +125,7 @@ public static partial class PaymentRisk
             Share(memory.Amount * memory.Read(terminalPayments), memory.Read(terminalAmount), double.NaN));
     }
 
-    // How many payments of a window the processor did not refuse, and what they came to.
+    // Returns the count and total of a window's payments that the processor did not decline.
     private static Func<Memory, (double Count, double Amount)> PaidIn(string window)
     {
         var (payments, amount) = (Customer($"customer_payments_{window}"), Customer($"customer_amount_{window}"));
@@ -135,7 +135,7 @@ public static partial class PaymentRisk
             memory.Read(payments) - memory.Read(failures), memory.Read(amount) - memory.Read(refused));
     }
 
-    // What is tried several times in a row makes no habit: the last day counts only for whoever paid nothing before it.
+    // A burst of attempts is not a habit, so the last day counts only for customers without earlier payments.
     private static double UsualAmount((double Count, double Amount) year, (double Count, double Amount) day) =>
         year.Count > day.Count
             ? (year.Amount - day.Amount) / (year.Count - day.Count)
@@ -171,9 +171,9 @@ public static partial class PaymentRisk
         };
     }
 
-    // How many standard deviations the amount is from what the customer pays, both in logarithms; at least a tenth of
-    // it, so that whoever always pays the same is not surprised by a penny. Of fewer than three payments nothing is
-    // said.
+    // Returns the z-score of the log amount among the customer's payments. The standard deviation is at least 0.1 in
+    // log units, so a customer who always pays the same is not flagged for a penny. Returns NaN with fewer than three
+    // payments.
     private static double Deviation(long? logAmount, double count, double sum, double squares)
     {
         const double Least = 100;

@@ -5,12 +5,12 @@ using Ecom.Import.Reading;
 
 namespace Ecom.Import.Customers;
 
-/// <summary>What the files tell of customers, gathered until all are read.</summary>
+/// <summary>Collects customer traits until all files have been read.</summary>
 public sealed class KnownFacts : IDisposable
 {
     private const int MostFactsInMemory = 100_000;
 
-    // What alone is worth telling; a country stands in the order already.
+    // The fields that justify an identify event. The country alone does not, since it is already in the order.
     private static readonly string[] _telling =
         [Targets.Email, "phone", "marketing", "gender", "birthday", "registered"];
 
@@ -19,7 +19,7 @@ public sealed class KnownFacts : IDisposable
     private readonly DiskSort<PersonFacts> _facts =
         new(PersonFacts.Compare, PersonFacts.Write, PersonFacts.Read, MostFactsInMemory);
 
-    /// <summary>Remembers what some rows say of a customer.</summary>
+    /// <summary>Records the customer traits in the rows.</summary>
     public void Learn(string? id, IReadOnlyList<Record> rows, DateTimeOffset at)
     {
         var fields = rows[0].Table.Fields;
@@ -40,9 +40,9 @@ public sealed class KnownFacts : IDisposable
         });
     }
 
-    /// <summary>One event for each customer of whom something is known: the newest that was given.</summary>
+    /// <summary>Returns one event per customer with known traits, using the newest value of each.</summary>
     /// <param name="json">Writes events.</param>
-    /// <param name="otherwise">Time of what has none.</param>
+    /// <param name="otherwise">The time for traits without one.</param>
     public IEnumerable<PreparedEvent> Describe(EventJson json, DateTimeOffset otherwise)
     {
         PersonFacts? known = null;

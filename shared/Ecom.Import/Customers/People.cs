@@ -5,7 +5,7 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Customers;
 
-/// <summary>Whose an order, event or payment is, and what the files tell of the customers.</summary>
+/// <summary>Identifies the customer of each order, event and payment, and collects customer traits.</summary>
 public sealed class People : IDisposable
 {
     private const int MostNamed = 100_000;
@@ -15,26 +15,26 @@ public sealed class People : IDisposable
     private readonly HashSet<ulong> _visitors = [];
     private readonly List<string> _named = [];
 
-    /// <summary>What the files tell of the customers.</summary>
+    /// <summary>The collected customer traits.</summary>
     public KnownFacts Facts { get; } = new();
 
-    /// <summary>Known customers; in files that know none, browsers.</summary>
+    /// <summary>The number of known customers, or of visitors if the files have no customers.</summary>
     public int Count => _customers.Count > 0 ? _customers.Count : _visitors.Count;
 
-    /// <summary>Whether some are known by their e-mail alone, of which a hash is kept.</summary>
+    /// <summary>Whether some customers are identified only by a hash of their e-mail address.</summary>
     public bool AreHashed { get; private set; }
 
-    /// <summary>Ids of customers, the first hundred thousand.</summary>
+    /// <summary>The ids of the first 100,000 customers.</summary>
     public IReadOnlyList<string> Named => _named;
 
-    /// <summary>The id that stands for an e-mail address.</summary>
+    /// <summary>Returns the customer id derived from an e-mail address.</summary>
     public static string IdOfEmail(string email)
     {
         var hash = SHA256.HashData(Encoding.UTF8.GetBytes(email.Trim().ToLowerInvariant()));
         return $"email-{Convert.ToHexStringLower(hash)[..32]}";
     }
 
-    /// <summary>Takes in a row of a customers' file, before any order is read.</summary>
+    /// <summary>Adds a customer from a customer file. Call this before reading any order.</summary>
     public void Add(IReadOnlyList<Record> rows, Faults faults)
     {
         if (IdOf(rows) is not { } id)
@@ -52,9 +52,9 @@ public sealed class People : IDisposable
         Facts.Learn(id, rows, rows.Time("registered", faults) ?? rows.Time(Targets.Time, faults) ?? default);
     }
 
-    /// <summary>Whose some rows are.</summary>
+    /// <summary>Returns the actor of the rows.</summary>
     /// <param name="rows">Rows of an order, a payment or an event.</param>
-    /// <param name="guest">Id of the person if nobody is named.</param>
+    /// <param name="guest">The visitor id to use if the rows identify nobody.</param>
     public Actor ActorOf(IReadOnlyList<Record> rows, string guest)
     {
         var (customer, visitor) = (IdOf(rows), rows.First(Targets.Visitor));
@@ -78,7 +78,7 @@ public sealed class People : IDisposable
         };
     }
 
-    /// <summary>Whether some rows say who it was.</summary>
+    /// <summary>Returns whether the rows identify a customer or visitor.</summary>
     public static bool Names(IReadOnlyList<Record> rows) =>
         (rows.First(Targets.Customer) ?? rows.First(Targets.Email) ?? rows.First(Targets.CustomerKey)
             ?? rows.First(Targets.Visitor)) is not null;
@@ -98,7 +98,7 @@ public sealed class People : IDisposable
             return id;
         }
 
-        // An address is no id: ids are shown, logged and given out.
+        // Never use an e-mail address as an id, because ids are displayed, logged and exported.
         AreHashed = true;
         return IdOfEmail(id);
 

@@ -5,10 +5,10 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Customers;
 
-/// <summary>What a row says of a customer.</summary>
+/// <summary>The customer traits in one row.</summary>
 /// <param name="Id">The customer.</param>
-/// <param name="At">When it was so; the smallest time if the file does not say.</param>
-/// <param name="Source">Begins the id of the event.</param>
+/// <param name="At">The time of the values; the minimum value if the file has none.</param>
+/// <param name="Source">The prefix of the event id.</param>
 /// <param name="Fields">Values by field.</param>
 public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Dictionary<string, string> Fields)
 {
@@ -55,7 +55,7 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
         };
     }
 
-    /// <summary>These facts and newer ones, which win.</summary>
+    /// <summary>Merges these traits with newer ones, which take precedence.</summary>
     public PersonFacts With(PersonFacts newer)
     {
         var merged = new Dictionary<string, string>(Fields);
@@ -74,7 +74,7 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
         return newer with { Fields = merged, UnsubscribedAt = unsubscribed.UnsubscribedAt };
     }
 
-    /// <summary>An identify event.</summary>
+    /// <summary>Creates an identify event.</summary>
     public PreparedEvent ToEvent(EventJson json, DateTimeOffset otherwise)
     {
         var lines = Fields.OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");

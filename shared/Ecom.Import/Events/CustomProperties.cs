@@ -4,10 +4,10 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Events;
 
-/// <summary>What a row says of a custom event besides its fields.</summary>
+/// <summary>Writes the free-form properties of a custom event.</summary>
 public static class CustomProperties
 {
-    // A field that is stated is written under this name, and takes precedence.
+    // A mapped field is written under this name and takes precedence.
     private static readonly Dictionary<string, string> _fields = new(StringComparer.Ordinal)
     {
         ["product_id"] = Targets.Product,
@@ -22,7 +22,7 @@ public static class CustomProperties
         ["position"] = "position",
     };
 
-    /// <summary>Writes the members of its JSON object.</summary>
+    /// <summary>Writes the members of the row's JSON properties object.</summary>
     public static void Write(Utf8JsonWriter to, Record row, Faults faults)
     {
         if (row[Targets.Properties] is not { } text)

@@ -6,10 +6,10 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Events;
 
-/// <summary>Who did something, and with what.</summary>
+/// <summary>The customer, visitor, session and device of an event.</summary>
 public sealed record Actor
 {
-    /// <summary>Id of a known customer; null if nobody is known.</summary>
+    /// <summary>The id of a known customer; null if anonymous.</summary>
     public string? Customer { get; init; }
 
     /// <summary>Id of a browser or of a guest.</summary>
@@ -25,7 +25,7 @@ public sealed record Actor
     public IReadOnlyList<ContextValue> Context { get; init; } = [];
 }
 
-/// <summary>Writes events in the form that ingestion reads.</summary>
+/// <summary>Serializes events in ingestion's format.</summary>
 /// <param name="shift">Added to every time.</param>
 public sealed class EventJson(TimeSpan shift)
 {
@@ -35,10 +35,10 @@ public sealed class EventJson(TimeSpan shift)
     /// <summary>Added to every time.</summary>
     public TimeSpan Shift => shift;
 
-    /// <param name="name">Name of the event; "page" or "identify" for these.</param>
+    /// <param name="name">The event name, or "page" or "identify" for those call types.</param>
     /// <param name="id">Its message id, the same in every import of the file.</param>
     /// <param name="at">When it happened.</param>
-    /// <param name="actor">Whose event it is.</param>
+    /// <param name="actor">The actor of the event.</param>
     /// <param name="write">Writes the members of its properties or traits.</param>
     /// <param name="writeOptional">
     /// Writes further members that the content hash leaves out, so that it matches the hashes of earlier imports.
@@ -92,11 +92,11 @@ public sealed class EventJson(TimeSpan shift)
         };
     }
 
-    /// <summary>An id that is short enough for ingestion.</summary>
+    /// <summary>Shortens an id to the length that ingestion accepts.</summary>
     public static string MessageId(string id) =>
         id.Length <= LongestId ? id : $"{id[..64]}-{HashOf(Encoding.UTF8.GetBytes(id)):x16}";
 
-    /// <summary>A short hash that is the same in every run.</summary>
+    /// <summary>Computes a 64-bit hash that is stable across runs.</summary>
     public static ulong HashOf(ReadOnlySpan<byte> bytes)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
@@ -104,7 +104,7 @@ public sealed class EventJson(TimeSpan shift)
         return BitConverter.ToUInt64(hash);
     }
 
-    /// <summary>Writes a text unless there is none.</summary>
+    /// <summary>Writes a string unless it is null.</summary>
     public static void Write(Utf8JsonWriter json, string name, string? value)
     {
         if (value is not null)
@@ -113,7 +113,7 @@ public sealed class EventJson(TimeSpan shift)
         }
     }
 
-    /// <summary>Writes a number unless there is none.</summary>
+    /// <summary>Writes a number unless it is null.</summary>
     public static void Write(Utf8JsonWriter json, string name, decimal? value)
     {
         if (value is not null)

@@ -5,7 +5,7 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Events;
 
-/// <summary>Payments and what visitors did.</summary>
+/// <summary>Converts rows to payment and behaviour events.</summary>
 public sealed class OtherEvents(EventJson json, People people)
 {
     private static readonly HashSet<string> _aboutProducts = new(StringComparer.OrdinalIgnoreCase)
@@ -20,16 +20,18 @@ public sealed class OtherEvents(EventJson json, People people)
     private static readonly string[] _ofOneList =
         [Targets.Event, Targets.Time, Targets.Customer, Targets.CustomerKey, Targets.Email, Targets.Visitor];
 
-    /// <summary>Whether a mapping has a field for all that the platform keeps of an event.</summary>
+    /// <summary>Returns whether all stored properties of an event have mapping fields.</summary>
     public static bool HasFields(string name) =>
         _aboutProducts.Contains(name) || _lists.Contains(name) || name is "page" or "Products Searched";
 
-    /// <summary>Whether two rows of a file are products of the same list, cart or checkout.</summary>
+    /// <summary>Returns whether two rows are products of the same list, cart or checkout.</summary>
     public static bool AreOneList(Record one, Record other) =>
         one[Targets.Event] is { } name && _lists.Contains(name)
         && Array.TrueForAll(_ofOneList, target => one[target] == other[target]);
 
-    /// <summary>The events of a row, or of the rows of one object. Only the first of these has a name.</summary>
+    /// <summary>
+    /// Returns the events of a row, or of the rows of one object. Only the first product event of an object has a name.
+    /// </summary>
     public IEnumerable<(string? Name, PreparedEvent Item)> Of(IReadOnlyList<Record> rows, Faults faults)
     {
         if (rows.Time(Targets.Time, faults) is not { } at)
@@ -67,7 +69,7 @@ public sealed class OtherEvents(EventJson json, People people)
             return [("Payment Attempted", attempted)];
         }
 
-        // Models may learn of it only from the day on which the shop heard of it.
+        // Models must not see the dispute before the shop learned of it.
         var disputed = PaymentJson.Dispute(json, rows, rows.Time("disputeTime", faults) ?? at, actor);
         return [("Payment Attempted", attempted), ("Payment Disputed", disputed)];
     }
@@ -99,7 +101,7 @@ public sealed class OtherEvents(EventJson json, People people)
     private PreparedEvent Write(
         string name, Record row, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, Faults faults)
     {
-        // An event has no id of its own: whoever did the same to the same product at the same time did it once.
+        // Events have no id in the file, so the same action, actor, product and time count as one event.
         var what = $"{name}\n{at.UtcTicks}\n{actor.Customer}\n{actor.Visitor}\n{row[Targets.Product]}";
         var source = row.Table.Mapping.Source ?? row.Table.Mapping.Name;
         return json.Write(name, $"{source}-{EventJson.HashOf(Encoding.UTF8.GetBytes(what)):x16}", at, actor, to =>

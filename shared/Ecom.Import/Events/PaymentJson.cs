@@ -5,7 +5,9 @@ using Ecom.Import.Products;
 
 namespace Ecom.Import.Events;
 
-/// <summary>Payments, which fraud learns from: of payments' files, and of orders that name theirs.</summary>
+/// <summary>
+/// Creates the payment events that fraud learns from, from payment files and from orders with a payment id.
+/// </summary>
 public static class PaymentJson
 {
     private static readonly (string Field, string Name)[] _texts =
@@ -26,7 +28,7 @@ public static class PaymentJson
         ("terminal", "terminal_id"),
     ];
 
-    /// <summary>The payment of an order.</summary>
+    /// <summary>Creates the payment event of an order.</summary>
     public static PreparedEvent Attempt(EventJson json, ShopOrder order, IReadOnlyList<Record> rows, Faults faults) =>
         Write(json, rows, order.PlacedAt, order.Actor, faults, to =>
         {
@@ -40,7 +42,7 @@ public static class PaymentJson
             }
         });
 
-    /// <summary>A payment of a file of payments.</summary>
+    /// <summary>Creates a payment event from a payment file.</summary>
     public static PreparedEvent Attempt(
         EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor, decimal amount, Faults faults) =>
         Write(json, rows, at, actor, faults, to =>
@@ -54,7 +56,7 @@ public static class PaymentJson
             }
         });
 
-    /// <summary>A chargeback of a payment.</summary>
+    /// <summary>Creates the chargeback event of a payment.</summary>
     public static PreparedEvent Dispute(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor)
     {
         var id = rows.First(Targets.Payment)!;

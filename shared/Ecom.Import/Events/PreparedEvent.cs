@@ -2,7 +2,7 @@ namespace Ecom.Import.Events;
 
 /// <summary>One event, ready to be sent.</summary>
 /// <param name="Json">The whole object, UTF-8.</param>
-/// <param name="Lines">Lines of orders that it stands for; 0 if it comes from no file.</param>
+/// <param name="Lines">The number of order lines in the event; 0 if it does not come from a file.</param>
 public sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
 {
     /// <summary>Its message id.</summary>
@@ -10,13 +10,13 @@ public sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
 
     public DateTimeOffset At { get; init; }
 
-    /// <summary>Hash of what it says: another one under the same id means that the file was changed.</summary>
+    /// <summary>A hash of the content. A different hash under the same id means that the file has changed.</summary>
     public ulong Content { get; init; }
 
-    /// <summary>Whether it is an order or a refund, which a later export may state differently.</summary>
+    /// <summary>Whether this is an order or a refund, which may differ in a later export.</summary>
     public bool IsOfOrder { get; init; }
 
-    /// <summary>The rows that it was made of: first those of its products, in their order.</summary>
+    /// <summary>The source rows, starting with those of its products in order.</summary>
     public IReadOnlyList<SourceRow> Rows { get; init; } = [];
 
     /// <summary>Orders events by time.</summary>

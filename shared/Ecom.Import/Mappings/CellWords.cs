@@ -1,16 +1,16 @@
 namespace Ecom.Import.Mappings;
 
-/// <summary>Words that stand in cells of any column.</summary>
+/// <summary>Recognises special values that can occur in any column.</summary>
 public static class CellWords
 {
     private const int LongestNothing = 9;
 
-    // What programs write where there is nothing.
+    // Placeholders that programs write for missing values.
     private static readonly HashSet<string> _nothing =
         new(["nan", "null", "n/a", "#n/a", "\\n", "undefined", "(not set)", "-", "--", "\u2013", "\u2014"],
             StringComparer.OrdinalIgnoreCase);
 
-    // Whom tills and accountants name where nobody is known.
+    // Placeholders that tills and accountants use for anonymous customers.
     private static readonly HashSet<string> _nobody = new(
         [
             "none", "nil", "no email", "no e-mail", "guest", "anonymous", "unknown", "walk-in", "walk in", "walkin",
@@ -30,16 +30,16 @@ public static class CellWords
         ],
         StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Whether a cell says only that it has no value.</summary>
+    /// <summary>Returns whether a cell is a placeholder for a missing value.</summary>
     public static bool IsNothing(ReadOnlySpan<char> value) =>
         value.Length <= LongestNothing && _nothing.Contains(value.ToString());
 
-    /// <summary>A number that stands for a word, without a spreadsheet's format: "-1.0", "(1)", "1-" are -1.</summary>
+    /// <summary>Removes spreadsheet formatting from a numeric code: "-1.0", "(1)" and "1-" become -1.</summary>
     public static string AsCode(string value)
     {
         var code = value.Replace('\u2212', '-');
         code = code switch { ['(', .. var inner, ')'] => $"-{inner}", [_, .., '-'] => $"-{code[..^1]}", _ => code };
-        // Three zeros may be those of a thousand.
+        // Three zeros may be a thousands group, so they are kept.
         return code switch
         {
             [_, .., '.' or ',', '0'] => code[..^2],
@@ -48,9 +48,9 @@ public static class CellWords
         };
     }
 
-    /// <summary>Whether what stands for a customer names nobody.</summary>
+    /// <summary>Returns whether a customer value is a placeholder for an anonymous customer.</summary>
     public static bool IsNobody(string customer) => _nobody.Contains(customer);
 
-    /// <summary>Whether a cell begins a row that adds up others.</summary>
+    /// <summary>Returns whether a cell is the label of a totals row.</summary>
     public static bool IsTotal(string? value) => value is not null && _totals.Contains(value.TrimEnd(':'));
 }

@@ -2,19 +2,26 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Names that mean the same: "Invoice No", "invoice_no" and "InvoiceNo"; "Quantité" and "quantite".</summary>
+/// <summary>
+/// Normalises column names, so that "Invoice No", "invoice_no" and "InvoiceNo" match, as do "Quantité" and "quantite".
+/// </summary>
 public static class ColumnName
 {
-    /// <summary>Letters and digits in lower case, without accents; the whole text if it has none.</summary>
+    /// <summary>
+    /// Returns the letters and digits in lower case without accents, or the trimmed name if it has none.
+    /// </summary>
     public static string Plain(string name)
     {
-        // "Discount %" is not "Discount", nor "params.*" the column "params".
+        // Keep "Discount %" distinct from "Discount", and "params.*" from "params".
         var letters = PlainLetters.Of(
             name.Replace("%", "percent", StringComparison.Ordinal).Replace(".*", "all", StringComparison.Ordinal));
         return letters.Length > 0 ? letters : name.Trim();
     }
 
-    /// <summary>A name and the currency at its end, as in "Price (EUR)" and "Total €"; null if there is none.</summary>
+    /// <summary>
+    /// Splits a trailing currency from a name, as in "Price (EUR)" and "Total €". The currency is null if there is
+    /// none.
+    /// </summary>
     public static (string Name, string? Currency) Split(string name)
     {
         var word = name.TrimEnd(')', ']', ' ');
@@ -23,10 +30,10 @@ public static class ColumnName
         return CurrencySign.IsCurrency(currency) ? (word[..(start - 1)], currency) : (name, null);
     }
 
-    /// <summary>Places of columns by their plain names; of several with one name the first counts.</summary>
+    /// <summary>Returns the column indexes by normalised name. If names repeat, the first column wins.</summary>
     /// <param name="header">Names of the columns.</param>
     /// <param name="isCommon">
-    /// Whether parts of objects go by short names too: "items.sku" is "Item SKU" and "SKU".
+    /// Whether nested fields also match short names: "items.sku" matches "Item SKU" and "SKU".
     /// </param>
     public static Dictionary<string, int> Places(IReadOnlyList<string> header, bool isCommon)
     {
@@ -52,7 +59,7 @@ public static class ColumnName
         return places;
     }
 
-    // What an object with lines says of itself, it says of an order.
+    // The top-level fields of an object with lines are order fields.
     private static IEnumerable<string> ShortNames(string path, bool isOrder)
     {
         var parts = path.Split('.');

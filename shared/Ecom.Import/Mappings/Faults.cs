@@ -1,6 +1,6 @@
 namespace Ecom.Import.Mappings;
 
-/// <summary>What is wrong with the rows of one order, product, customer, payment or event.</summary>
+/// <summary>Collects the errors in the rows of one order, product, customer, payment or event.</summary>
 public sealed class Faults
 {
     private readonly List<(Record Row, string Reason)> _found = [];
@@ -10,18 +10,18 @@ public sealed class Faults
     public void Add(Record row, string reason) => _found.Add((row, reason));
 }
 
-/// <summary>Rows that cannot be taken, by table and line, to be written to a file and corrected.</summary>
+/// <summary>The rejected rows by table and line, which are written to a file for correction.</summary>
 public sealed class RejectedRows
 {
     private readonly Dictionary<(int Table, int Line), (string Reason, bool IsFaulty)> _rows = [];
 
-    /// <summary>Rows that are at fault themselves.</summary>
+    /// <summary>The number of invalid rows.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Rows that are kept back because another row of their order is at fault.</summary>
+    /// <summary>The number of rows held back because another row of their order is invalid.</summary>
     public int HeldBack => _rows.Count - Count;
 
-    /// <summary>Faulty rows by reason, values left out.</summary>
+    /// <summary>The number of invalid rows by reason. Reasons contain no cell values.</summary>
     public SortedDictionary<string, int> Reasons { get; } = new(StringComparer.Ordinal);
 
     public void Add(int table, int line, string reason)
@@ -34,7 +34,7 @@ public sealed class RejectedRows
         }
     }
 
-    /// <summary>Keeps back the rows of an order, so that it can be corrected and sent whole.</summary>
+    /// <summary>Holds back all rows of an order, so that it can be corrected and sent complete.</summary>
     public void Add(IReadOnlyList<Record> rows, Faults faults)
     {
         foreach (var (row, reason) in faults.Found)
@@ -49,7 +49,7 @@ public sealed class RejectedRows
         }
     }
 
-    /// <summary>Why rows of a table were rejected, by line.</summary>
+    /// <summary>Returns the rejection reasons of a table, by line.</summary>
     public IReadOnlyDictionary<int, string> Of(MappedTable table) =>
         _rows.Where(row => row.Key.Table == table.Number).ToDictionary(row => row.Key.Line, row => row.Value.Reason);
 }

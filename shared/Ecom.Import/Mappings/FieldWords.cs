@@ -1,6 +1,6 @@
 namespace Ecom.Import.Mappings;
 
-/// <summary>What the words of one field mean, such as those of a status.</summary>
+/// <summary>Translates the values of one field, such as status names, into their meanings.</summary>
 public sealed class FieldWords
 {
     private static readonly Dictionary<string, string> _none = [];
@@ -10,8 +10,8 @@ public sealed class FieldWords
 
     private FieldWords(Dictionary<string, string> words) => _words = words;
 
-    /// <summary>Null if the words of the field stand for themselves.</summary>
-    // What a mapping does not say of a status, common words do.
+    /// <summary>Creates the translations of a field; null if its values are used unchanged.</summary>
+    // Common status words apply where the mapping does not define them.
     public static FieldWords? Of(Mapping mapping, string target)
     {
         var own = mapping.Words.GetValueOrDefault(target);
@@ -30,7 +30,7 @@ public sealed class FieldWords
         return new FieldWords(words);
     }
 
-    /// <summary>What a word means; the word itself if the mapping does not say.</summary>
+    /// <summary>Returns the meaning of a word, or the word itself if the mapping does not define it.</summary>
     public string? MeaningOf(string word)
     {
         var meaning = _words.GetValueOrDefault(PlainWord(word))
@@ -38,10 +38,10 @@ public sealed class FieldWords
         return meaning.Length == 0 ? null : meaning;
     }
 
-    /// <summary>"[8] Cancelled" and "8 - Cancelled" have the number of the status before its name.</summary>
+    /// <summary>Removes a leading status number, as in "[8] Cancelled" and "8 - Cancelled".</summary>
     public static string Unnumbered(string word) => word.TrimStart(_numbering);
 
-    // "Partially refunded" and "partially_refunded" are one word, 1 and -1 are two.
+    // "Partially refunded" and "partially_refunded" must match, but 1 and -1 must not.
     private static string PlainWord(string word) =>
         word.Any(char.IsLetter) ? ColumnName.Plain(word) : CellWords.AsCode(word);
 }

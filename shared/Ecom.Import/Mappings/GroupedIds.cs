@@ -2,8 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Finds out whether a spreadsheet gave a column of ids a thousands separator: 999, 1,000, 1,001.</summary>
-/// <remarks>One id never tells, since 10.205 may be the code of an article: all of the column must be so.</remarks>
+/// <summary>Detects whether a spreadsheet added thousands separators to a column of ids: 999, 1,000, 1,001.</summary>
+/// <remarks>A single id is inconclusive, since 10.205 may be a product code, so the entire column must match.</remarks>
 /// <param name="target">The field.</param>
 public sealed partial class GroupedIds(string target)
 {
@@ -16,10 +16,10 @@ public sealed partial class GroupedIds(string target)
     /// <summary>An id with a separator; null if there is none.</summary>
     public string? Example => _example;
 
-    /// <summary>Whether some ids have a separator, and all are whole numbers in that style.</summary>
+    /// <summary>Whether some ids have a separator and all are integers in that format.</summary>
     public bool AreAllGrouped => _example is not null && !_hasOthers;
 
-    /// <summary>An id of such a column as digits alone; words such as "guest" stay.</summary>
+    /// <summary>Removes the separators from an id. Words such as "guest" are unchanged.</summary>
     public static string Digits(string id) => Number().Match(id) is { Success: true } number
         ? string.Concat(number.Groups["whole"].Value.Where(char.IsAsciiDigit)) : id;
 

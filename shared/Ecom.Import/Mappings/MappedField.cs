@@ -3,7 +3,7 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Where a table has the values of one field, and what its words mean.</summary>
+/// <summary>Locates the values of one field in a table and translates them.</summary>
 public sealed class MappedField
 {
     private readonly int[][] _choices;
@@ -36,24 +36,24 @@ public sealed class MappedField
 
     public bool IsOptional { get; }
 
-    /// <summary>What a row without a value has; null if nothing.</summary>
+    /// <summary>The default for rows without a value; null if there is none.</summary>
     public string? Always { get; }
 
-    /// <summary>The fields of a mapping that a table has.</summary>
+    /// <summary>Returns the fields of a mapping that a table has.</summary>
     /// <param name="mapping">The mapping.</param>
-    /// <param name="columns">Places of the columns by their plain names.</param>
-    /// <param name="unpacked">Places of what the form of packed lines names, by field.</param>
+    /// <param name="columns">The column indexes by normalised name.</param>
+    /// <param name="unpacked">The indexes of the placeholders in the packed line format, by field.</param>
     public static IEnumerable<MappedField> Of(
         Mapping mapping, IReadOnlyDictionary<string, int> columns, IReadOnlyDictionary<string, int> unpacked)
     {
-        // Amounts may state a currency that no column does.
+        // Amounts may contain a currency even if there is no currency column.
         foreach (var target in mapping.Fields.Keys.Union(mapping.Always.Keys)
             .Union(unpacked.Keys.Where(Targets.IsKnown)).Append(Targets.Currency).Distinct())
         {
             var choices = ChoicesOf(target).ToList();
             if (target == Targets.Product && mapping.Holds == RecordKind.Orders)
             {
-                // What has no code goes by its name.
+                // A product without a code is identified by its name.
                 choices.AddRange(ChoicesOf(Targets.Name));
             }
 
@@ -70,7 +70,7 @@ public sealed class MappedField
 
         IEnumerable<int[]> ChoicesOf(string target) => (mapping.Fields.GetValueOrDefault(target)?.Names ?? [])
             .Select(name => name.Split(Columns.Join).Select(PlaceOf).ToArray())
-            // A clock without its day is no time.
+            // A time of day is useless without its date column.
             .Where(joined => !Targets.IsTime(target) || joined[0] >= 0)
             .Select(joined => joined.Where(at => at >= 0).ToArray()).Where(joined => joined.Length > 0);
 
@@ -78,16 +78,16 @@ public sealed class MappedField
             ? unpacked.GetValueOrDefault(name[1..^1], -1) : columns.GetValueOrDefault(ColumnName.Plain(name), -1);
     }
 
-    /// <summary>Whether a column is one of its own.</summary>
+    /// <summary>Returns whether the field reads a column.</summary>
     public bool Reads(int column) => _choices.Any(columns => columns.Contains(column));
 
-    /// <summary>What the row states, as written; empty if nothing.</summary>
+    /// <summary>Returns the raw value in a row; empty if there is none.</summary>
     public ReadOnlySpan<char> Read(TableReader row)
     {
         foreach (var columns in _choices)
         {
             var value = columns is [var single] ? row[single] : Joined(row, columns);
-            // Exports of fixed width fill their fields with zeros.
+            // Fixed-width exports pad their fields with NUL characters.
             value = value is [.., '\0'] ? value.TrimEnd('\0').TrimEnd() : value;
             if (_extract is not null && !value.IsEmpty)
             {
@@ -104,13 +104,13 @@ public sealed class MappedField
     }
 
     /// <summary>
-    /// A value without the sign by which spreadsheets and programs mark text that looks like a number or a formula.
+    /// Removes the leading apostrophe that spreadsheets add to text that looks like a number or a formula.
     /// </summary>
     public ReadOnlySpan<char> Plain(ReadOnlySpan<char> value) =>
         value is ['\'', '=' or '+' or '-' or '@', ..]
         || (value is ['\'', >= '0' and <= '9', ..] && (IsId || IsNumber || IsTime)) ? value[1..] : value;
 
-    /// <summary>What a word means; the word itself if the mapping does not say.</summary>
+    /// <summary>Returns the meaning of a word, or the word itself if the mapping does not define it.</summary>
     public string? MeaningOf(string? word) => _words is null || word is null ? word : _words.MeaningOf(word);
 
     private string Joined(TableReader row, int[] columns)
@@ -119,7 +119,7 @@ public sealed class MappedField
         var hasClock = false;
         foreach (var column in columns)
         {
-            // A date may have the clock already that a column next to it has too.
+            // The date may already include the time that the adjacent column holds.
             var isClock = IsTime && row[column].Contains(':');
             if (!row[column].IsEmpty && !(isClock && hasClock))
             {

@@ -5,13 +5,13 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>A table whose columns are understood.</summary>
+/// <summary>A table together with the mapping of its columns.</summary>
 public sealed class MappedTable
 {
     public const string Nameless = "without a name";
     private const int MostPooled = 200_000;
 
-    // Said of an order, not of a line.
+    // Fields that describe an order rather than a line.
     private static readonly string[] _ofOrders = [Targets.Time, Targets.Customer, Targets.Email];
 
     private readonly int _headerRow;
@@ -31,9 +31,9 @@ public sealed class MappedTable
     private string? _lastOrder;
 
     /// <param name="table">The table.</param>
-    /// <param name="mapping">What its columns mean.</param>
-    /// <param name="headerRow">Which of its rows names the columns.</param>
-    /// <param name="number">Tells it from the other tables of an import.</param>
+    /// <param name="mapping">The mapping of its columns.</param>
+    /// <param name="headerRow">The index of the header row.</param>
+    /// <param name="number">The number that identifies the table within an import.</param>
     public MappedTable(Table table, Mapping mapping, int headerRow, int number)
     {
         (Table, Mapping, Number, _headerRow) = (table, mapping, number, headerRow);
@@ -43,7 +43,7 @@ public sealed class MappedTable
         var columns = ColumnName.Places(_header, mapping.IsCommon);
         if (table is JsonTable or XmlTable)
         {
-            // What no object among the first ones has may come later.
+            // Fields that are missing from the first objects may appear later.
             _header = [.. _header.Union(mapping.Fields.Values.SelectMany(columns => columns.Names))];
         }
 
@@ -80,10 +80,10 @@ public sealed class MappedTable
     /// <summary>Names of the columns.</summary>
     public IReadOnlyList<string> Header => _header;
 
-    /// <summary>Columns that no field names; of known exports none, since nobody misses theirs.</summary>
+    /// <summary>The unmapped columns. Empty for known exports, whose extra columns are expected.</summary>
     public IReadOnlyList<string> NotRead { get; }
 
-    /// <summary>How its numbers and dates are written; complete once all rows are read.</summary>
+    /// <summary>The detected number and date formats, complete once all rows have been read.</summary>
     public Spelling Spelling { get; } = new();
 
     /// <summary>Columns of ids that were read without their thousands separators.</summary>
@@ -92,7 +92,7 @@ public sealed class MappedTable
     /// <summary>Rows that were read, without blank ones.</summary>
     public int Rows { get; private set; }
 
-    /// <summary>Rows left out because their word says that they are of no interest, by that word.</summary>
+    /// <summary>The number of rows skipped because their event is not imported, by event name.</summary>
     public SortedDictionary<string, int> LeftOut { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Counts of the unreadable values of <see cref="OptionalFields"/>, by field.</summary>
@@ -103,10 +103,10 @@ public sealed class MappedTable
 
     public void Ignore(string target) => Ignored[target] = Ignored.GetValueOrDefault(target) + 1;
 
-    /// <summary>Whether the table has a field, if not in each row.</summary>
+    /// <summary>Returns whether the table has a field. Individual rows may still have no value.</summary>
     public bool Has(string target) => _places.ContainsKey(target);
 
-    /// <summary>What a record states of a field, as written and as its words mean it.</summary>
+    /// <summary>Returns the raw and the translated value of a field.</summary>
     public (string? Stated, string? Meant) ValueOf(string target, string?[] values)
     {
         if (!_places.TryGetValue(target, out var place))
@@ -117,22 +117,22 @@ public sealed class MappedTable
         return (values[place], _fields[place].MeaningOf(values[place]));
     }
 
-    /// <summary>What stands before the fraction of a number; decided once all rows are read.</summary>
+    /// <summary>The decimal separator, resolved once all rows have been read.</summary>
     public char Point { get; set; } = '.';
 
-    /// <summary>What stands first in a date; decided once all rows are read.</summary>
+    /// <summary>The order of day and month, resolved once all rows have been read.</summary>
     public DateOrder Dates { get; set; }
 
-    /// <summary>Zone of times that state none.</summary>
+    /// <summary>The time zone of times without one.</summary>
     public TimeZoneInfo Zone { get; set; } = TimeZoneInfo.Utc;
 
-    /// <summary>Currency of amounts that state none; null: the shop's.</summary>
+    /// <summary>The currency of amounts without one; null for the shop's currency.</summary>
     public string? Currency { get; set; }
 
-    /// <summary>The sign next to amounts if several currencies have it, such as "$"; null if there is none.</summary>
+    /// <summary>An ambiguous currency symbol found in the amounts, such as "$"; null if there is none.</summary>
     public string? SharedSign { get; private set; }
 
-    /// <summary>The currency that a row states, by code or by sign.</summary>
+    /// <summary>Resolves a row's currency code or symbol.</summary>
     public string? CurrencyOf(string? stated) => stated is null || stated == SharedSign ? Currency : stated;
 
     /// <summary>Whether a product code stands for postage or another fee.</summary>
@@ -151,8 +151,8 @@ public sealed class MappedTable
         return isFee;
     }
 
-    /// <summary>All rows but blank ones.</summary>
-    /// <param name="reject">Called with the line of each row that cannot be read, and why.</param>
+    /// <summary>Reads all non-blank rows.</summary>
+    /// <param name="reject">Receives the line number and the reason for each unreadable row.</param>
     public IEnumerable<Record> Read(Action<int, string> reject)
     {
         using var rows = OpenRows();
@@ -191,7 +191,7 @@ public sealed class MappedTable
         }
     }
 
-    /// <summary>The rows as they stand, without the header and what is above it.</summary>
+    /// <summary>Opens the raw rows below the header.</summary>
     public TableReader OpenPlain()
     {
         var rows = Table.Open(_header);
@@ -271,7 +271,8 @@ public sealed class MappedTable
         return Place(rows.Line, values);
     }
 
-    // Sent without this row, its order could never be completed. Null if the row is of no order that can be named.
+    // Returns a marker that holds back the row's order, which could never be completed if it were sent without this
+    // row. Returns null if the order is unknown.
     private Record? Reject(TableReader rows, string fault, Action<int, string> reject)
     {
         reject(rows.Line, fault);
@@ -312,7 +313,7 @@ public sealed class MappedTable
         return code;
     }
 
-    // In a file of events a purchase is a line of an order, and some events say nothing to the platform.
+    // In an event file, a purchase becomes an order line, and irrelevant events are skipped.
     private Record? Place(int line, string?[] values)
     {
         var kind = Mapping.Holds;
@@ -354,7 +355,7 @@ public sealed class MappedTable
         string? Value(string target) => ValueOf(target, values).Meant;
     }
 
-    // Some programs state an order in its first row alone, and so do spreadsheets with merged cells.
+    // Some programs, and spreadsheets with merged cells, give the order number only in the first row.
     private string? OrderOf(string?[] values)
     {
         var stated = ValueOf(Targets.Order, values).Meant;
@@ -363,7 +364,7 @@ public sealed class MappedTable
         return _lastOrder = continues ? _lastOrder : stated;
     }
 
-    // A row that adds up columns names neither a time nor a thing.
+    // A totals row has neither a time nor a product name.
     private bool IsSum(string?[] values) =>
         ValueOf(Targets.Time, values).Stated is null && ValueOf(Targets.Name, values).Stated is null
         && (values.Any(CellWords.IsTotal)
@@ -371,7 +372,7 @@ public sealed class MappedTable
                 && ValueOf(Targets.Order, values).Stated is null && ValueOf(Targets.Product, values).Stated is null
                 && !_ofOrders.Any(target => ValueOf(target, values).Stated is not null)));
 
-    // Half a million lines name few products and customers: one text for each.
+    // Intern the strings, because many lines share few products and customers.
     private string Pooled(ReadOnlySpan<char> value)
     {
         if (_pooled.TryGetValue(value, out var known))

@@ -4,7 +4,7 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>What the rows of a file are.</summary>
+/// <summary>The kind of records in a file.</summary>
 public enum RecordKind
 {
     Customers,
@@ -14,90 +14,94 @@ public enum RecordKind
     Events,
 }
 
-/// <summary>What the columns of a file mean. docs/connect/importing.md explains each part.</summary>
+/// <summary>Maps the columns of a file to fields. docs/connect/importing.md explains each part.</summary>
 public sealed record Mapping
 {
     public required string Name { get; init; }
 
-    /// <summary>For people; null: the name.</summary>
+    /// <summary>The display name; null to use the name.</summary>
     public string? Title { get; init; }
 
-    /// <summary>Begins the ids of what is sent, so that a second import is known again; null: the name.</summary>
+    /// <summary>
+    /// The prefix of message ids, which lets ingestion detect a repeated import; null to use the name.
+    /// </summary>
     public string? Source { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public required RecordKind Holds { get; init; }
 
     /// <summary>
-    /// Columns by which a file is recognised, of several names one; "{order}" are those of a field. Empty: all that the
-    /// fields name.
+    /// The columns that identify a file, each with alternative names. "{order}" means the columns of that field. If
+    /// empty, all mapped columns are used.
     /// </summary>
     public IReadOnlyList<Columns> KnownBy { get; init; } = [];
 
-    /// <summary>Columns that the file must not have: with one of them it is something else.</summary>
-    /// <remarks>"{order}" are those of a field.</remarks>
+    /// <summary>The columns that rule out this mapping.</summary>
+    /// <remarks>"{order}" means the columns of that field.</remarks>
     public IReadOnlyList<string> Unless { get; init; } = [];
 
-    /// <summary>A known mapping that has what this one does not state; null: nothing has.</summary>
+    /// <summary>The preset from which this mapping inherits; null for none.</summary>
     public string? Like { get; init; }
 
-    /// <summary>Whether its names are those of many programs: known exports are looked for first.</summary>
+    /// <summary>Whether this is a generic mapping. Mappings of known exports are tried first.</summary>
     public bool IsCommon { get; init; }
 
-    /// <summary>What stands first in dates if the whole column leaves it open; null: only the user knows.</summary>
+    /// <summary>The date order to use if the entire column is ambiguous; null to prompt the user.</summary>
     public DateOrder? Dates { get; init; }
 
-    /// <summary>Columns by field; of several the first that holds something counts.</summary>
+    /// <summary>The columns by field. Of several columns, the first with a value is used.</summary>
     public required IReadOnlyDictionary<string, Columns> Fields { get; init; }
 
     /// <summary>Values that are the same in every row, by field.</summary>
     public IReadOnlyDictionary<string, string> Always { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>What the words of a field mean; "*" stands for all others.</summary>
+    /// <summary>The meanings of each field's values. "*" matches all other values.</summary>
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Words { get; init; } =
         new Dictionary<string, IReadOnlyDictionary<string, string>>();
 
-    /// <summary>Regular expressions by field: what their first group finds is the value.</summary>
+    /// <summary>Regular expressions by field, whose first group captures the value.</summary>
     public IReadOnlyDictionary<string, string> Extract { get; init; } = new Dictionary<string, string>();
 
     /// <summary>Regular expressions by field: values that match are written in capitals.</summary>
     public IReadOnlyDictionary<string, string> Capitals { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>IANA name of the zone of all times that state none; null: the shop's.</summary>
+    /// <summary>The IANA time zone of times without one; null for the shop's time zone.</summary>
     public string? TimeZone { get; init; }
 
     /// <summary>Several lines of an order in one row; null if there are none.</summary>
     public PackedLines? Packed { get; init; }
 
-    /// <summary>Regular expression of product codes that are no goods, such as postage.</summary>
+    /// <summary>A regular expression for the product codes of fees, such as postage.</summary>
     public string? Fees { get; init; }
 
-    /// <summary>What a row is that repeats another one of its order in every field.</summary>
+    /// <summary>How to treat a row that is identical to another row of its order.</summary>
     public RepeatedRows RepeatedRows { get; init; }
 }
 
-/// <summary>What a row is that repeats another one of its order.</summary>
+/// <summary>How to treat a row that is identical to another row of its order.</summary>
 public enum RepeatedRows
 {
-    /// <summary>A line of its own.</summary>
+    /// <summary>Count it as a separate line.</summary>
     Keep,
 
-    /// <summary>The same line once more, by mistake.</summary>
+    /// <summary>Drop it as an accidental duplicate.</summary>
     Drop,
 }
 
-/// <summary>How several lines of an order lie in one row.</summary>
+/// <summary>Describes how several order lines are packed into one row.</summary>
 public sealed record PackedLines
 {
     /// <summary>
-    /// The column that holds them, or several whose parts belong together. "line_item_*" are columns with a line each.
+    /// The column with the lines, or several parallel columns. "line_item_*" matches columns with one line each.
     /// </summary>
     public required Columns In { get; init; }
 
-    /// <summary>What stands between them; null if the column holds JSON.</summary>
+    /// <summary>The separator between lines; null if the column contains JSON.</summary>
     public string? Between { get; init; }
 
-    /// <summary>The form of one, such as "{quantity} x {product} ({price})"; null: it is the value itself.</summary>
+    /// <summary>
+    /// The format of one line, such as "{quantity} x {product} ({price})"; null to use the value as it is.
+    /// </summary>
     public string? Line { get; init; }
 }
 
@@ -108,7 +112,7 @@ public sealed record Columns(IReadOnlyList<string> Names)
     public const string Join = " + ";
 }
 
-/// <summary>A single column is written as a text, several as an array.</summary>
+/// <summary>Serializes a single column as a string and several as an array.</summary>
 public sealed class ColumnsJson : JsonConverter<Columns>
 {
     public override Columns Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Finds what is wrong with a mapping before a file is read by it.</summary>
+/// <summary>Validates a mapping before it is used.</summary>
 public static class MappingCheck
 {
     private static readonly Dictionary<string, string[]> _meanings = new(StringComparer.Ordinal)
@@ -17,7 +17,7 @@ public static class MappingCheck
         ["disputed"] = ["yes", "no"],
     };
 
-    /// <exception cref="SetupException">A field, zone, meaning or expression is not one.</exception>
+    /// <exception cref="SetupException">A field, time zone, meaning or regular expression is invalid.</exception>
     public static void Require(Mapping mapping, string path)
     {
         var named = mapping.Fields.Keys.Concat(mapping.Always.Keys).Concat(mapping.Words.Keys)
@@ -31,7 +31,7 @@ public static class MappingCheck
 
         if (mapping.TimeZone is { } zone && !TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))
         {
-            throw new SetupException($"{path}, {mapping.Name}: '{zone}' is no time zone such as Europe/Berlin.");
+            throw new SetupException($"{path}, {mapping.Name}: '{zone}' is not a time zone such as Europe/Berlin.");
         }
 
         foreach (var (target, meanings) in _meanings)

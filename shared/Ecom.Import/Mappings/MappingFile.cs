@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Mappings as JSON: those of known exports, which the program brings, and those of a user's file.</summary>
+/// <summary>Reads and writes mappings as JSON, both the built-in presets and user files.</summary>
 public static class MappingFile
 {
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
@@ -22,12 +22,12 @@ public static class MappingFile
     /// <summary>The mappings of known exports.</summary>
     public static IReadOnlyList<Mapping> Presets { get; } = ReadPresets();
 
-    /// <summary>What common words say of an order, for mappings that do not explain them.</summary>
+    /// <summary>The meanings of common order statuses, for mappings that do not define them.</summary>
     public static IReadOnlyDictionary<string, string> StatusWords { get; } =
         Presets.Single(mapping => mapping.Name == "orders").Words[Targets.Status];
 
-    /// <summary>A file with one mapping, or with an array of them for files that belong together.</summary>
-    /// <exception cref="SetupException">It is missing or faulty; the message says where.</exception>
+    /// <summary>Loads a file with one mapping, or with an array of mappings for related files.</summary>
+    /// <exception cref="SetupException">The file is missing or invalid. The message gives the location.</exception>
     public static IReadOnlyList<Mapping> Load(string path)
     {
         if (!File.Exists(path))
@@ -54,7 +54,7 @@ public static class MappingFile
         }
     }
 
-    /// <summary>Writes mappings in the form that <see cref="Load"/> takes.</summary>
+    /// <summary>Writes mappings in the format that <see cref="Load"/> reads.</summary>
     public static void Save(string path, IReadOnlyList<Mapping> mappings) =>
         File.WriteAllText(path, (mappings is [var single]
             ? JsonSerializer.Serialize(single, _json) : JsonSerializer.Serialize(mappings, _json)) + "\n");
@@ -85,7 +85,7 @@ public static class MappingFile
             ?? [];
         foreach (var (field, columns) in mapping.Fields)
         {
-            // "*" are the names that the other one has.
+            // "*" expands to the column names of the inherited mapping.
             fields[field] = new Columns([.. columns.Names.SelectMany(
                 name => name == "*" ? other?.Fields.GetValueOrDefault(field)?.Names ?? [] : [name])]);
         }

@@ -29,7 +29,7 @@ public static class OptionalFields
     public static IReadOnlyList<string> All { get; } =
         [Affiliation, Results, Tax, Shipping, .. _lineTaxes, .. _context.Select(one => one.Target)];
 
-    /// <summary>The campaign and page that some rows provide.</summary>
+    /// <summary>Reads the campaign and page from the rows.</summary>
     public static ContextValue[] ReadContext(IReadOnlyList<Record> rows) =>
     [
         .. from one in _context
@@ -69,7 +69,7 @@ public static class OptionalFields
         }
     }
 
-    /// <summary>A number of 0 or more; null if the row has none.</summary>
+    /// <summary>Reads a non-negative number; null if the row has none.</summary>
     public static decimal? ReadNumber(Record row, string target)
     {
         if (row[target] is not { } text)
@@ -77,7 +77,7 @@ public static class OptionalFields
             return null;
         }
 
-        // A file whose prices are whole numbers has not shown its decimal sign.
+        // A file with only integer prices does not reveal its decimal separator.
         var point = row.Table.Point;
         if ((NumberText.TryRead(text, point, out var number)
                 || NumberText.TryRead(text, point == '.' ? ',' : '.', out number))

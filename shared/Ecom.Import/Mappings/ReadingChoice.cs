@@ -2,36 +2,36 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>What the user says of files beyond what stands in them.</summary>
+/// <summary>The user's options for reading files.</summary>
 public sealed record ReadingChoice
 {
-    /// <summary>What stands first in a date; null to find out.</summary>
+    /// <summary>The order of day and month; null to detect it.</summary>
     public DateOrder? Dates { get; init; }
 
-    /// <summary>What stands before the fraction; null to find out.</summary>
+    /// <summary>The decimal separator; null to detect it.</summary>
     public char? Point { get; init; }
 
-    /// <summary>Whether 1,001 in a column of such ids is 1001; null to ask.</summary>
+    /// <summary>Whether an id such as 1,001 means 1001; null to prompt the user.</summary>
     public bool? IdsAreNumbers { get; init; }
 
     /// <summary>Whether identical rows of an order count; null leaves it to the mapping.</summary>
     public RepeatedRows? RepeatedRows { get; init; }
 
-    /// <summary>Encoding of text; null to find out.</summary>
+    /// <summary>The text encoding; null to detect it.</summary>
     public string? Encoding { get; init; }
 
-    /// <summary>Zone of times that state none.</summary>
+    /// <summary>The time zone of times without one.</summary>
     public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
 
-    /// <summary>Currency of amounts that state none; null: the shop's.</summary>
+    /// <summary>The currency of amounts without one; null for the shop's currency.</summary>
     public string? Currency { get; init; }
 
-    /// <summary>The shop's currency: among those with the same sign it is meant.</summary>
+    /// <summary>The shop's currency, which is preferred when a currency symbol is ambiguous.</summary>
     public string? ShopCurrency { get; init; }
 }
 
-/// <summary>Something that a file leaves open and only its owner knows.</summary>
-/// <param name="Text">The question, with a value that may be read in two ways.</param>
-/// <param name="Option">The option that answers it.</param>
-/// <param name="Answers">What the option takes.</param>
+/// <summary>An ambiguity in a file that the user must resolve.</summary>
+/// <param name="Text">The prompt, with an example of an ambiguous value.</param>
+/// <param name="Option">The command option that resolves it.</param>
+/// <param name="Answers">The allowed values of the option.</param>
 public sealed record OpenQuestion(string Text, string Option, IReadOnlyList<string> Answers);

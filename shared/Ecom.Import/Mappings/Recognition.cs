@@ -2,16 +2,18 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Finds out by its columns what a table is.</summary>
+/// <summary>Finds the mapping of a table from its columns.</summary>
 public static class Recognition
 {
     private const int MostNamed = 20;
     private const int LongestNamed = 40;
 
-    /// <summary>The tables of some files with their mappings.</summary>
-    /// <param name="files">Tables of each file; of several in one file those that nobody knows are left out.</param>
-    /// <param name="own">The user's mappings, which come before those of known exports.</param>
-    /// <exception cref="SetupException">Nothing in a file is known; the message names its columns.</exception>
+    /// <summary>Returns the tables of the files with their mappings.</summary>
+    /// <param name="files">
+    /// The tables of each file. In a file with several tables, unrecognised ones are skipped.
+    /// </param>
+    /// <param name="own">The user's mappings, which take precedence over the presets.</param>
+    /// <exception cref="SetupException">No table in a file is recognised. The message lists its columns.</exception>
     public static IReadOnlyList<MappedTable> Of(
         IReadOnlyList<IReadOnlyList<Table>> files, IReadOnlyList<Mapping> own)
     {
@@ -37,7 +39,7 @@ public static class Recognition
         return mapped;
     }
 
-    // The header may stand below a title. A mapping that asks for more columns knows the file better.
+    // The header may be below a title. The mapping that matches the most columns wins.
     private static (Mapping Mapping, int Row)? Find(Table table, IReadOnlyList<Mapping> mappings)
     {
         (Mapping Mapping, int Row)? best = null;
@@ -72,7 +74,7 @@ public static class Recognition
     private static IEnumerable<Columns> IdentifyingColumns(Mapping mapping) =>
         mapping.Fields.Where(field => !OptionalFields.All.Contains(field.Key)).Select(field => field.Value);
 
-    // Columns that unpacking makes are not in the file.
+    // Columns created by unpacking are not in the file.
     private static bool IsThere(Mapping mapping, HashSet<string> columns, string name) =>
         columns.Contains(ColumnName.Plain(name)) || UnpackedReader.IsPart(name)
         || mapping.Packed?.In.Names.Any(column => name.StartsWith(column + ".", StringComparison.Ordinal)) == true;

@@ -1,11 +1,11 @@
 namespace Ecom.Import.Mappings;
 
-/// <summary>A row of a file after mapping: what it says of each field, as it was written.</summary>
-/// <param name="table">Where it comes from.</param>
+/// <summary>A mapped row, with the raw value of each field.</summary>
+/// <param name="table">The source table.</param>
 /// <param name="line">Its line there.</param>
-/// <param name="kind">What it is.</param>
-/// <param name="key">What rows of one order, product or customer have in common; empty if it stands alone.</param>
-/// <param name="values">Null where nothing is stated.</param>
+/// <param name="kind">The kind of record.</param>
+/// <param name="key">The id shared by the rows of one order, product or customer; empty for a standalone row.</param>
+/// <param name="values">The values by field; null where missing.</param>
 public sealed class Record(MappedTable table, int line, RecordKind kind, string key, string?[] values)
 {
     public MappedTable Table => table;
@@ -21,13 +21,15 @@ public sealed class Record(MappedTable table, int line, RecordKind kind, string 
 
     private string?[] Values => values;
 
-    /// <summary>What a field says; null if the mapping does not name it or the row has nothing.</summary>
+    /// <summary>The translated value of a field; null if the field is unmapped or empty.</summary>
     public string? this[string target] => table.ValueOf(target, values).Meant;
 
-    /// <summary>The value of a field as it was written.</summary>
+    /// <summary>Returns the raw value of a field.</summary>
     public string? Stated(string target) => table.ValueOf(target, values).Stated;
 
-    /// <summary>The same row with the ids of <see cref="MappedTable.Ungrouped"/> as digits alone.</summary>
+    /// <summary>
+    /// Returns a copy without thousands separators in the ids of <see cref="MappedTable.Ungrouped"/>.
+    /// </summary>
     public Record Ungrouped()
     {
         var (plain, plainKey) = (values.ToArray(), key);
@@ -35,7 +37,7 @@ public sealed class Record(MappedTable table, int line, RecordKind kind, string 
         {
             if (table.Ungrouped.Any(ids => ids.Target == target))
             {
-                // Further rows of an order may leave its id out.
+                // Later rows of an order may omit its id.
                 var isKey = kind == RecordKind.Orders ? target == Targets.Order : values[place] == key;
                 plainKey = isKey ? GroupedIds.Digits(key) : plainKey;
                 plain[place] = values[place] is { } id ? GroupedIds.Digits(id) : null;
@@ -45,12 +47,12 @@ public sealed class Record(MappedTable table, int line, RecordKind kind, string 
         return new Record(table, line, kind, plainKey, plain) { IsRejected = IsRejected };
     }
 
-    /// <summary>Takes rows that say the same for one.</summary>
+    /// <summary>Compares records by their values.</summary>
     public static IEqualityComparer<Record> SameContent { get; } = EqualityComparer<Record>.Create(
         (one, other) => one!.Values.AsSpan().SequenceEqual(other!.Values),
         row => HashCode.Combine(row[Targets.Product], row[Targets.Quantity], row[Targets.Price]));
 
-    /// <summary>Orders rows so that those of one order, product or customer stand together.</summary>
+    /// <summary>Orders records so that those of one order, product or customer are adjacent.</summary>
     public static int Compare(Record one, Record other)
     {
         var order = one.Kind.CompareTo(other.Kind);

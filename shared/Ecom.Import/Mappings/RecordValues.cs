@@ -3,7 +3,7 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Reads the values of records as numbers, times and answers; what cannot be read is a fault.</summary>
+/// <summary>Parses record values as numbers, times and flags, and reports invalid values as errors.</summary>
 public static class RecordValues
 {
     private static readonly FrozenDictionary<string, bool> _flags = new (string Words, bool Flag)[]
@@ -15,7 +15,7 @@ public static class RecordValues
     }.SelectMany(row => row.Words.Split(' ').Select(word => KeyValuePair.Create(word, row.Flag)))
         .ToFrozenDictionary();
 
-    /// <summary>A number; null if nothing is stated or it cannot be read.</summary>
+    /// <summary>Parses a number; null if it is missing or invalid.</summary>
     public static decimal? Number(this Record row, string target, Faults faults)
     {
         if (row[target] is not { } text)
@@ -32,7 +32,7 @@ public static class RecordValues
         return null;
     }
 
-    /// <summary>A time; null if nothing is stated or it cannot be read.</summary>
+    /// <summary>Parses a time; null if it is missing or invalid.</summary>
     public static DateTimeOffset? Time(this Record row, string target, Faults faults)
     {
         if (row[target] is not { } text)
@@ -49,12 +49,12 @@ public static class RecordValues
         return null;
     }
 
-    /// <summary>Yes or no; null if neither is stated.</summary>
+    /// <summary>Parses a yes/no value; null if it is neither.</summary>
     public static bool? Flag(this Record row, string target) =>
         row[target] is { } text && _flags.TryGetValue(PlainLetters.Of(CellWords.AsCode(text)), out var flag)
             ? flag : null;
 
-    /// <summary>Yes or no; what is neither is a fault.</summary>
+    /// <summary>Parses a yes/no value and reports any other value as an error.</summary>
     public static bool? Flag(this Record row, string target, Faults faults)
     {
         var flag = row.Flag(target);
@@ -73,10 +73,10 @@ public static class RecordValues
     public static string? Currency(this IReadOnlyList<Record> rows) =>
         (rows.With(Targets.Currency) ?? rows[0]).Currency();
 
-    /// <summary>The first row that states a field; null if none does.</summary>
+    /// <summary>Returns the first row with a value for a field; null if there is none.</summary>
     public static Record? With(this IReadOnlyList<Record> rows, string target)
     {
-        // Most files lack most fields.
+        // Fast path: most files do not have most fields.
         if (rows[0].Table == rows[^1].Table && !rows[0].Table.Has(target))
         {
             return null;
@@ -93,14 +93,16 @@ public static class RecordValues
         return null;
     }
 
-    /// <summary>What the first row says that states a field; null if none does.</summary>
+    /// <summary>Returns the first value of a field; null if there is none.</summary>
     public static string? First(this IReadOnlyList<Record> rows, string target) => rows.With(target)?[target];
 
-    /// <summary>The number of the first row that states a field.</summary>
+    /// <summary>Parses the first value of a field as a number.</summary>
     public static decimal? Number(this IReadOnlyList<Record> rows, string target, Faults faults) =>
         rows.With(target)?.Number(target, faults);
 
-    /// <summary>An amount of an order: said in one row or again in each, or in parts that differ.</summary>
+    /// <summary>
+    /// Parses an order amount. Equal values in several rows count once, and differing values are summed.
+    /// </summary>
     public static decimal? Amount(this IReadOnlyList<Record> rows, string target, Faults faults)
     {
         if (rows.With(target) is not { } first)
@@ -112,7 +114,7 @@ public static class RecordValues
         return isSame ? first.Number(target, faults) : rows.Sum(row => row.Number(target, faults) ?? 0);
     }
 
-    /// <summary>The time of the first row that states a field.</summary>
+    /// <summary>Parses the first value of a field as a time.</summary>
     public static DateTimeOffset? Time(this IReadOnlyList<Record> rows, string target, Faults faults) =>
         rows.With(target)?.Time(target, faults);
 }

@@ -2,15 +2,15 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Tells rows of data from others by their fields alone.</summary>
+/// <summary>Distinguishes data rows from other rows by their fields.</summary>
 /// <param name="header">Names of the columns.</param>
 /// <param name="added">Columns that unpacking adds.</param>
-/// <param name="holds">What the table is of.</param>
+/// <param name="holds">The kind of records in the table.</param>
 public sealed class RowShape(string[] header, int added, RecordKind holds)
 {
     private const int FewestColumns = 4;
 
-    /// <summary>Why a row cannot be read; null if it can.</summary>
+    /// <summary>Returns the reason why a row is unreadable; null if it is readable.</summary>
     public string? FaultOf(TableReader rows)
     {
         if (rows.Fault is not null || rows.Count == header.Length + added)
@@ -34,7 +34,7 @@ public sealed class RowShape(string[] header, int added, RecordKind holds)
         return null;
     }
 
-    /// <summary>Behind the last row some programs say what the file is, in a few words or fewer fields.</summary>
+    /// <summary>Detects a footer that some programs add after the last row, with one value or too few fields.</summary>
     public bool IsNote(TableReader rows)
     {
         if (header.Length < FewestColumns || holds == RecordKind.Customers)
@@ -51,7 +51,7 @@ public sealed class RowShape(string[] header, int added, RecordKind holds)
         return filled == 1 || rows.Count < header.Length;
     }
 
-    /// <summary>Files that were joined have their headers in the middle.</summary>
+    /// <summary>Detects a repeated header, as in concatenated files.</summary>
     public bool RepeatsHeader(TableReader rows)
     {
         for (var column = 0; column < header.Length; column++)

@@ -2,16 +2,19 @@ using System.Globalization;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Ids that a spreadsheet took for numbers: "17850.0", "5.36365E5", or "4.00638E+12", which is lost.</summary>
+/// <summary>
+/// Repairs ids that a spreadsheet converted to numbers, such as "17850.0" and "5.36365E5". An id such as "4.00638E+12"
+/// cannot be recovered.
+/// </summary>
 public static class SpreadsheetId
 {
-    // What stands where a formula failed, in English, German, French and Spanish spreadsheets.
+    // Formula error values in English, German, French and Spanish spreadsheets.
     private static readonly HashSet<string> _errors = new(
         ("#DIV/0! #REF! #VALUE! #NAME? #NUM! #NULL! #SPILL! #ERROR! #BEZUG! #WERT! #ZAHL! #VALEUR! #NOM? #NOMBRE! "
             + "#¡DIV/0! #¡REF! #¡VALOR! #¿NOMBRE? #¡NUM!").Split(' '),
         StringComparer.Ordinal);
 
-    /// <returns>Null, or why the id cannot be had again.</returns>
+    /// <returns>Null on success, or the reason why the id cannot be recovered.</returns>
     public static string? Repair(ref ReadOnlySpan<char> id)
     {
         if (id is ['#', .., '!' or '?'] && _errors.Contains(id.ToString()))

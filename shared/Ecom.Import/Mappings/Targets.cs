@@ -1,6 +1,6 @@
 namespace Ecom.Import.Mappings;
 
-/// <summary>The fields that a mapping may name: what the platform understands of a shop's files.</summary>
+/// <summary>The fields to which a mapping can assign columns.</summary>
 public static class Targets
 {
     public const string Order = "order";
@@ -25,22 +25,22 @@ public static class Targets
 
     public const string PaymentStatus = "paymentStatus";
 
-    /// <summary>What a row is: "refund" for goods on a credit note, "none" for postage or an offer.</summary>
+    /// <summary>The row type: "refund" for goods on a credit note, "none" for postage or a quote.</summary>
     public const string Type = "type";
 
-    /// <summary>Pieces of a line that came back.</summary>
+    /// <summary>The returned quantity of a line.</summary>
     public const string Returned = "returned";
 
-    /// <summary>Yes or no, or when the order or line was cancelled.</summary>
+    /// <summary>A yes/no flag, or the time at which the order or line was cancelled.</summary>
     public const string Cancelled = "cancelled";
 
-    /// <summary>What else is said of a custom event, as a JSON object.</summary>
+    /// <summary>The additional properties of a custom event, as a JSON object.</summary>
     public const string Properties = "properties";
 
-    /// <summary>Begins a field that becomes an attribute of the product.</summary>
+    /// <summary>The prefix of fields that become product attributes.</summary>
     public const string Attribute = "attribute.";
 
-    /// <summary>Begins a field that becomes a trait of the customer.</summary>
+    /// <summary>The prefix of fields that become customer traits.</summary>
     public const string Trait = "trait.";
 
     private static readonly string[] _texts =
@@ -79,12 +79,12 @@ public static class Targets
     /// <summary>Whether the field is an amount of money.</summary>
     public static bool IsMoney(string target) => IsNumber(target) && !_counts.Contains(target);
 
-    /// <summary>Whether the field says what a line cost.</summary>
+    /// <summary>Returns whether the field is a unit price or a line total.</summary>
     public static bool IsPrice(string target) => target is Price or LinePrice;
 
     public static bool IsTime(string target) => _times.Contains(target);
 
-    /// <summary>Whether the field names something: then a spreadsheet must not have made a number of it.</summary>
+    /// <summary>Returns whether the field is an id, which a spreadsheet may have converted to a number.</summary>
     public static bool IsId(string target) => _ids.Contains(target);
 
     public static bool IsKnown(string target) =>

@@ -5,16 +5,16 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Splits an order with all its lines in one row into a row for each.</summary>
+/// <summary>Splits a row that contains all lines of an order into one row per line.</summary>
 /// <remarks>
-/// What a line's form names stands in columns behind the others, called as in the form: <c>{quantity}</c>. Parts of
-/// JSON are called by column and path: <c>Items.sku</c>.
+/// Placeholders of the line format become extra columns with the same name, such as <c>{quantity}</c>. JSON fields are
+/// named by column and path, such as <c>Items.sku</c>.
 /// </remarks>
 public sealed class UnpackedReader : CellReader
 {
     private const string ColumnEnd = "\u001f";
 
-    // "2", "1.250,00"; of money also "EUR 5" and "5.00 €". Nothing where the line says nothing.
+    // Matches "2" and "1.250,00", and for money also "EUR 5" and "5.00 €". The value is optional.
     private const string Number = "[-+]?[0-9][0-9.,']*";
     private const string Unit = @"(?:(?-i:[A-Z]{3})|\p{Sc})?";
 
@@ -27,10 +27,10 @@ public sealed class UnpackedReader : CellReader
     private readonly bool _isSpread;
     private readonly Queue<string?[]> _waiting = new();
 
-    /// <param name="rows">The rows as they stand.</param>
-    /// <param name="packed">How lines lie in them.</param>
-    /// <param name="columns">Places of the columns that hold lines.</param>
-    /// <param name="width">Columns of the table.</param>
+    /// <param name="rows">The raw rows.</param>
+    /// <param name="packed">The layout of the packed lines.</param>
+    /// <param name="columns">The indexes of the columns that contain lines.</param>
+    /// <param name="width">The number of columns in the table.</param>
     /// <param name="added">Names of the columns that are added, from <see cref="AddedColumns"/>.</param>
     public UnpackedReader(TableReader rows, PackedLines packed, int[] columns, int width, string[] added)
     {
@@ -42,7 +42,7 @@ public sealed class UnpackedReader : CellReader
     /// <summary>Whether each line of an order has a column of its own, such as line_item_1 and line_item_2.</summary>
     public static bool IsSpread(PackedLines packed) => packed.In.Names is [[.., '*']];
 
-    /// <summary>Whether a name is that of a part of a packed line, such as "{sku}".</summary>
+    /// <summary>Returns whether a name is a placeholder of the line format, such as "{sku}".</summary>
     public static bool IsPart(string name) => name is ['{', _, .., '}'];
 
     /// <summary>Columns that unpacking adds.</summary>
@@ -159,7 +159,8 @@ public sealed class UnpackedReader : CellReader
         return lines;
     }
 
-    // A name may hold the comma that stands between lines: what has not the form belongs to the line before.
+    // A product name may contain the separating comma, so a part that does not match the format is joined to the
+    // previous line.
     private string[] Whole(string[] parts, string between)
     {
         if (_line is null || !between.StartsWith(','))
@@ -187,7 +188,8 @@ public sealed class UnpackedReader : CellReader
         Targets.IsMoney(field) ? $@"(?:{Unit}\s?{Number}\s?{Unit})?"
             : Targets.IsNumber(field) ? $"(?:{Number})?" : ".*?";
 
-    // "{quantity} x {product}": names take as little as possible, {} is anything, blanks are any number of blanks.
+    // In a format such as "{quantity} x {product}", placeholders match lazily, {} matches anything, and a space matches
+    // any whitespace.
     private static Regex FormOf(string line)
     {
         var expression = new StringBuilder("^");

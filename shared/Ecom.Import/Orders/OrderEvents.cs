@@ -4,13 +4,13 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Orders;
 
-/// <summary>Orders as events: the sale, goods that came back, and money that was paid back.</summary>
+/// <summary>Converts orders to sale, return and refund events.</summary>
 public sealed class OrderEvents(EventJson json)
 {
-    /// <summary>Stands for goods of which a file states the price and nothing else.</summary>
+    /// <summary>The placeholder product id for orders that have an amount but no lines.</summary>
     public const string UnnamedGoods = "unnamed-goods";
 
-    /// <summary>The events of an order; none if nothing was sold and nothing came back.</summary>
+    /// <summary>Returns the events of an order; none if nothing was sold, returned or refunded.</summary>
     public IEnumerable<PreparedEvent> Of(ShopOrder order, IReadOnlyList<Record> rows)
     {
         if (order.IsSold)
@@ -32,7 +32,7 @@ public sealed class OrderEvents(EventJson json)
             yield return WriteReturn(order, rows);
         }
 
-        // Of an order that came in another file, ingestion knows what it was.
+        // Ingestion already knows the lines of an order that came in another file.
         if ((order.IsSold && order.PaidBack is not null) || order is { IsOfOrder: true, Returned.Count: 0 })
         {
             var (id, at) = ($"{order.Source}-refund-{order.Id}", order.RefundedAt ?? order.PlacedAt);
@@ -53,10 +53,12 @@ public sealed class OrderEvents(EventJson json)
         }
     }
 
-    /// <summary>Takes back an order that an earlier export may have had as a sale; null if it has no time.</summary>
+    /// <summary>
+    /// Creates the cancellation of an order that an earlier export may have listed as a sale; null if it has no time.
+    /// </summary>
     public Cancellation? Cancel(IReadOnlyList<Record> rows, Actor actor)
     {
-        // Faults don't count: what came to nothing is left out in any case.
+        // Ignore errors, because a cancelled order is skipped anyway.
         if (rows.Time(Targets.Time, new Faults()) is not { } at)
         {
             return null;
@@ -68,7 +70,7 @@ public sealed class OrderEvents(EventJson json)
             json.Write("Order Cancelled", $"{source}-cancel-{id}", at, actor, to => to.WriteString("order_id", id)));
     }
 
-    // Goods that came back on a document of their own name no order.
+    // A return on a separate document refers to no order.
     private PreparedEvent WriteReturn(ShopOrder order, IReadOnlyList<Record> rows)
     {
         var isOwn = order.IsReturnDocument;
@@ -135,7 +137,7 @@ public sealed class OrderEvents(EventJson json)
     }
 }
 
-/// <summary>An order that a file has as cancelled.</summary>
-/// <param name="Sale">Message id under which it was sent, if it ever was.</param>
-/// <param name="Event">What takes it back.</param>
+/// <summary>An order that a file lists as cancelled.</summary>
+/// <param name="Sale">The message id of the sale, if it was ever sent.</param>
+/// <param name="Event">The cancellation event.</param>
 public sealed record Cancellation(string Sale, PreparedEvent Event);

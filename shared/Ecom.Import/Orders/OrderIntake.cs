@@ -6,7 +6,7 @@ using Ecom.Import.Reading;
 
 namespace Ecom.Import.Orders;
 
-/// <summary>Decides which rows of an order count and whether it is taken, and makes its events.</summary>
+/// <summary>Deduplicates and validates the rows of an order and creates its events.</summary>
 public sealed class OrderIntake(
     People people, Catalogue catalogue, HistoryFigures figures, EventJson json, Action<PreparedEvent> add)
 {
@@ -16,7 +16,7 @@ public sealed class OrderIntake(
     /// <summary>Orders that were cancelled.</summary>
     public List<Cancellation> Cancellations { get; } = [];
 
-    /// <summary>Takes in the rows with one order number.</summary>
+    /// <summary>Processes the rows with one order number.</summary>
     public void Add(IReadOnlyList<Record> group, Faults faults)
     {
         if (group[0].Key.Length == 0)
@@ -106,7 +106,7 @@ public sealed class OrderIntake(
         }
     }
 
-    // Tills count from 1 again each day, or year.
+    // Tills restart their receipt numbers every day or year.
     private static bool IsOfSeveral(IReadOnlyList<Record> rows)
     {
         var buyers = rows
@@ -116,8 +116,8 @@ public sealed class OrderIntake(
         return rows[0].Table == rows[^1].Table && buyers.DistinctBy(buyer => buyer.When).Skip(1).Any();
     }
 
-    // Exports overlap: an order that stands in several counts as the last one has it. An export in parts may end in the
-    // middle of an order: then no product stands in both.
+    // If an order appears in overlapping exports, the last one wins. A split export may end in the middle of an order;
+    // in that case no product appears in both parts.
     private IReadOnlyList<Record> WithoutRepeated(IReadOnlyList<Record> group)
     {
         var rows = group;
@@ -147,7 +147,7 @@ public sealed class OrderIntake(
         return rows;
     }
 
-    // A page of thanks that is loaded again tells the same purchase once more.
+    // Reloading the confirmation page reports the same purchase again.
     private static IReadOnlyList<Record> WithoutReloads(IReadOnlyList<Record> rows)
     {
         var kept = new List<Record>();

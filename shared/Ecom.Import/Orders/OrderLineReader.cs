@@ -2,13 +2,13 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Orders;
 
-/// <summary>Reads the lines of an order: what was bought or came back, how many, and for how much.</summary>
+/// <summary>Reads the lines of an order: the products sold or returned, with quantities and amounts.</summary>
 /// <param name="prices">Prices of products, for files whose lines have none.</param>
 public sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> prices)
 {
     private const int LongestId = 100;
 
-    /// <summary>The lines among the rows of an order.</summary>
+    /// <summary>Reads the order lines among the rows of an order.</summary>
     public ShopLine[] Read(IReadOnlyList<Record> rows, OrderState state, Faults faults)
     {
         var sum = SumOf(rows);
@@ -17,14 +17,14 @@ public sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> prices)
         if (lines.Length > 0 && (lines.All(line => line is { Quantity: > 0, Amount: < 0 })
             || (lines.All(line => line is { Quantity: > 0, Amount: > 0 }) && rows.Number("total", new Faults()) < 0)))
         {
-            // A credit note that states what it pays back, not what comes back.
+            // This credit note has negative amounts instead of negative quantities.
             lines = [.. lines.Select(line => line with { Quantity = -line.Quantity, Amount = Math.Abs(line.Amount) })];
         }
 
         return ReducedPrices.Settle(rows, [.. lines.Where(line => !IsRepeatedVariant(line, lines))]);
     }
 
-    // Above the lines of an order some programs put a row with its buyer, and the pieces or the price of all lines.
+    // Some programs put a summary row above the lines, with the buyer and the total quantity or price.
     private static Record? SumOf(IReadOnlyList<Record> rows)
     {
         var (first, none) = (rows[0], new Faults());
@@ -38,7 +38,7 @@ public sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> prices)
                     ? first : null;
     }
 
-    // A product with variants is listed twice by some programs: with its price, and as the variant at none.
+    // Some programs list a product with variants twice: once with its price, and once as the variant at 0.
     private static bool IsRepeatedVariant(ShopLine line, ShopLine[] lines) =>
         line.Amount == 0 && line.Row[Targets.Type] is { } type && lines.Any(other => other.Amount != 0
             && other.Product == line.Product && other.Quantity == line.Quantity && other.Row[Targets.Type] != type);
@@ -88,7 +88,7 @@ public sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> prices)
         };
     }
 
-    // Below zero for what came back; null if the line is of nothing, or at fault.
+    // Returns a negative quantity for a return, and null if the quantity is zero or invalid.
     private static decimal? QuantityOf(Record row, Faults faults)
     {
         var quantity = row.Number(Targets.Quantity, faults) ?? (row.Table.Has(Targets.Quantity) ? null : 1);
@@ -103,7 +103,7 @@ public sealed class OrderLineReader(IReadOnlyDictionary<string, decimal> prices)
             return null;
         }
 
-        // Of a piece at 10.00 that comes to -10.00 the amount says which way it went.
+        // A unit price of 10.00 with a line total of -10.00 is a return.
         if (row[Targets.Type] == OrderState.Refund
             || (row.Number(Targets.Price, new Faults()) > 0 && row.Number(Targets.LinePrice, new Faults()) < 0))
         {

@@ -3,24 +3,26 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Orders;
 
-/// <summary>Makes an order of its rows, whatever the layout: a row a line, heads and lines, or heads alone.</summary>
-/// <param name="people">Tells whose it is.</param>
+/// <summary>
+/// Builds an order from its rows in any layout: one row per line, header and line rows, or header rows only.
+/// </summary>
+/// <param name="people">Identifies the customer.</param>
 /// <param name="prices">Prices of products, for files whose lines have none.</param>
 public sealed class OrderReader(People people, IReadOnlyDictionary<string, decimal> prices)
 {
     private readonly OrderLineReader _lines = new(prices);
 
-    /// <summary>Whether a row is a line of an order.</summary>
+    /// <summary>Returns whether a row is an order line.</summary>
     public static bool IsLine(Record row) =>
         row.Table.Has(Targets.Product) && (row[Targets.Product] is not null
             || (row[Targets.Event] != OrderState.Refund
                 && (row[Targets.Quantity] ?? row[Targets.Price] ?? row[Targets.LinePrice]) is not null));
 
-    /// <summary>The order of some rows. What is at fault with them is added to <paramref name="faults"/>.</summary>
+    /// <summary>Reads an order from its rows. Errors are added to <paramref name="faults"/>.</summary>
     public ShopOrder Read(IReadOnlyList<Record> rows, OrderState state, Faults faults)
     {
         var order = ReadWhole(rows, state, faults);
-        // What a single line cost is known from the order, if the file has no prices of lines.
+        // If the file has no line prices, a single line takes its amount from the order.
         return order is { HasPrices: false, Sold: [{ Amount: 0 } only], Goods: > 0 }
             ? order with { Sold = [only with { Amount = order.Goods }] } : order;
     }
@@ -61,7 +63,7 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
             Coupon = rows.First("coupon"),
             Total = rows.Number("total", faults),
             Subtotal = rows.Number("subtotal", faults),
-            // A line with a price below zero is a voucher.
+            // A line with a negative price is a voucher.
             Discount = sold.Any(line => line.Amount < 0)
                 ? (discount ?? 0) - sold.Sum(line => Math.Min(0, line.Amount))
                 : discount,
@@ -70,7 +72,7 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
         };
     }
 
-    // What came back, and what the order says was paid back.
+    // Returns the returned lines and the refunded amount.
     private static (ShopLine[] Returned, decimal? Refunded) ReadReturns(IReadOnlyList<Record> rows, ShopLine[] lines,
         ShopLine[] sold, Record[] refunds, OrderState state, Faults faults)
     {
@@ -80,19 +82,19 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
                 .Select(line => line with { Quantity = Math.Abs(line.Quantity) }),
             .. sold.Where(line => !state.IsReturned(line.Row)).Select(line => PartOf(line, faults)).OfType<ShopLine>(),
         ];
-        // Some shops state it as what it does to their accounts.
+        // Some shops export refunds as negative amounts.
         var refunded = rows.Amount("refunded", faults) is { } stated ? Math.Abs(stated) : (decimal?)null;
         var worth = returned.Sum(line => line.Amount);
         if (refunded > 0 && refunded < worth)
         {
-            // Goods may be taken back for less than they cost.
+            // Goods may be refunded at less than their price.
             returned = [.. returned.Select(line => line with { Amount = line.Amount * refunded.Value / worth })];
         }
 
         return (returned, refunded);
     }
 
-    // What is called the price is that of all pieces if the total says so, and no discount explains that total.
+    // The price column holds line totals if it sums to the order total and no discount explains the difference.
     private static bool HasPricesOfWholeLines(IReadOnlyList<Record> rows, ShopLine[] sold, decimal? paid) =>
         paid > 0 && paid == sold.Sum(line => line.Price) && sold.Sum(line => line.Amount) - paid is > 0 and var gap
         && Discounts.OfOrder(rows, sold, paid, new Faults()) != gap;
@@ -109,7 +111,7 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
                 },
             ];
 
-    // A column may say how many pieces of a line came back.
+    // A column may give the returned quantity of a line.
     private static ShopLine? PartOf(ShopLine line, Faults faults) =>
         line.Row.Number(Targets.Returned, faults) is { } pieces && pieces != 0
             ? line with { Quantity = Math.Abs(pieces), Amount = line.Price * Math.Abs(pieces) } : null;
@@ -120,7 +122,7 @@ public sealed class OrderReader(People people, IReadOnlyDictionary<string, decim
         string? last = null;
         foreach (var row in rows)
         {
-            // The lines of an order mostly have one time.
+            // The lines of an order usually share one time, so parse it only once.
             var text = row.Stated(Targets.Time);
             if (text is not null && !ReferenceEquals(text, last) && row.Time(Targets.Time, faults) is { } time)
             {

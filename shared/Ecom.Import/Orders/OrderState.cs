@@ -3,7 +3,7 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Orders;
 
-/// <summary>What the words in an order's rows say of it, and of each line if they differ.</summary>
+/// <summary>Derives the status of an order from its rows, or of each line if they differ.</summary>
 public sealed class OrderState
 {
     public const string Sale = "sale";
@@ -22,7 +22,7 @@ public sealed class OrderState
             "recusado",
         }.Select(ColumnName.Plain));
 
-    // Unlike what is pending or has failed, these never become a sale.
+    // Unlike pending or failed orders, these never become a sale.
     private static readonly HashSet<string> _cancelled = new(
         ("cancel canceled cancelled wc-cancelled void voided storniert storno abgebrochen annulliert annulé annulée "
             + "cancelado cancelada anulado anulada annullato annullata geannuleerd anulowane anulowano")
@@ -36,20 +36,20 @@ public sealed class OrderState
         _isByLine = statuses.Length > 1 && !statuses.Contains(null) && rows[0].Table == rows[^1].Table
             && statuses.All(status => status is Sale or Nothing or Refund);
         var unsold = rows.All(IsNothing) ? rows[0] : null;
-        // One word that nobody knows leaves the whole order open.
+        // One unknown status makes the status of the entire order unknown.
         var stating = rows.FirstOrDefault(row => StatusOf(row) is not (null or Sale or Nothing or Refund))
             ?? rows.FirstOrDefault(row => StatusOf(row) is not null);
         Status = unsold is not null ? Nothing : _isByLine ? Sale : stating is null ? null : StatusOf(stating);
         StatedBy = (unsold ?? stating) is { } row ? (row, WordOf(row)) : null;
     }
 
-    /// <summary>Sale, nothing or refund; null if the file does not say; else a word that nobody knows.</summary>
+    /// <summary>"sale", "none", "refund" or an unrecognised value; null if the file has no status.</summary>
     public string? Status { get; }
 
-    /// <summary>The row that says so, and its word; null if none does.</summary>
+    /// <summary>The row and the raw value that determine the status; null if there is none.</summary>
     public (Record Row, string Word)? StatedBy { get; }
 
-    /// <summary>Whether a whole order was cancelled, not just a line, a credit note or an offer.</summary>
+    /// <summary>Returns whether an entire order was cancelled, rather than a line, a credit note or a quote.</summary>
     public static bool AreCancelled(IReadOnlyList<Record> rows)
     {
         var stating = rows.Where(row => row[Targets.Type] is not (Refund or Nothing)
@@ -58,22 +58,22 @@ public sealed class OrderState
             || _cancelled.Contains(ColumnName.Plain(FieldWords.Unnumbered(WordOf(row)))));
     }
 
-    /// <summary>Whether a row is neither goods sold nor goods that came back: postage, or a cancelled line.</summary>
+    /// <summary>Returns whether a row is neither a sale nor a return, such as postage or a cancelled line.</summary>
     public bool IsNothing(Record row) =>
         row[Targets.Type] == Nothing || (_isByLine && StatusOf(row) == Nothing)
         || (IsCancelled(row) && StatusOf(row) != Refund);
 
-    /// <summary>Whether a line was sold and came back, unlike others of its order.</summary>
+    /// <summary>Returns whether a line was returned while other lines of its order were not.</summary>
     public bool IsReturned(Record row) => _isByLine && StatusOf(row) == Refund;
 
-    // What was paid back says more than what was shipped, and "paid" more than a word that only the shop knows.
+    // A refund overrides the shipping status, and "paid" overrides a shop-specific status.
     private static string? StatusOf(Record row)
     {
         var (status, payment) = (row[Targets.Status], row[Targets.PaymentStatus]);
         return (status, payment) switch
         {
             (Nothing, _) => Nothing,
-            // Goods may go out before they are paid for, but not after the payment failed.
+            // Goods may ship before they are paid for, but not after the payment has failed.
             (_, Nothing) when _failed.Contains(ColumnName.Plain(row.Stated(Targets.PaymentStatus)!)) => Nothing,
             (_, Refund) => Refund,
             (not (null or Sale or Refund), Sale or Nothing) => payment,
@@ -85,7 +85,7 @@ public sealed class OrderState
         row.Stated(row[Targets.Type] == Nothing ? Targets.Type : Targets.Status)
         ?? (IsCancelled(row) ? Targets.Cancelled : row.Stated(Targets.PaymentStatus) ?? "");
 
-    // "yes", or when; databases write 0000-00-00 for never.
+    // The value is a flag or a time. Databases write 0000-00-00 for never.
     private static bool IsCancelled(Record row) =>
         row[Targets.Cancelled] is { } text
         && (row.Flag(Targets.Cancelled) ?? text.AsSpan().ContainsAnyExcept(_never));

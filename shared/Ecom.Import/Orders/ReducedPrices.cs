@@ -2,23 +2,25 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Orders;
 
-/// <summary>Tells whether the prices of an order without totals have its discount taken off already.</summary>
+/// <summary>Detects whether the prices of an order without totals are already discounted.</summary>
 public static class ReducedPrices
 {
     private const decimal Whole = 100;
     private const decimal Cent = 0.01m;
 
-    /// <summary>The lines at their stated prices if the discount is what parts those from the list prices.</summary>
+    /// <summary>
+    /// Restores the lines' original prices if the discount equals their difference from the list prices.
+    /// </summary>
     /// <param name="rows">Rows of the order.</param>
-    /// <param name="lines">Its lines, their own discounts taken off.</param>
+    /// <param name="lines">The order lines, after their own discounts.</param>
     public static ShopLine[] Settle(IReadOnlyList<Record> rows, ShopLine[] lines) =>
         lines.Any(line => GapOf(line) > 0) && !HasTotals(rows, lines) && ExplainsGaps(rows, lines)
             ? Array.ConvertAll(
                 lines, line => line with { Amount = StatedOf(line), TakenOff = 0, ByColumns = 0, IsReduced = true })
             : lines;
 
-    /// <summary>Whether a discount was taken off although nothing says that the prices are those before it.</summary>
-    /// <remarks>Known exports and a user's own mapping say what their columns mean.</remarks>
+    /// <summary>Returns whether a discount was applied without evidence that the prices are undiscounted.</summary>
+    /// <remarks>This applies only to generic mappings, because other mappings define their columns.</remarks>
     public static bool IsAssumed(IReadOnlyList<Record> rows, ShopOrder order) =>
         rows[0].Table.Mapping.IsCommon && !HasTotals(rows, order.Sold)
         && order.Sold.Any(line => !line.IsReduced && line.ListPrice * line.Quantity != StatedOf(line)
@@ -36,7 +38,7 @@ public static class ReducedPrices
                 Math.Abs(ofOrder), lines.Sum(GapOf), lines.Sum(line => Math.Abs(line.Quantity))));
     }
 
-    // The discount of a line is that of all pieces, of one, or a share of the list price.
+    // A line discount may be a total, a per-unit amount or a percentage of the list price.
     private static bool ExplainsGap(ShopLine line)
     {
         var (gap, pieces) = (GapOf(line), Math.Abs(line.Quantity));
@@ -44,7 +46,7 @@ public static class ReducedPrices
         return gap > 0 && readings.Any(discount => discount > 0 && IsNear(discount, gap, pieces));
     }
 
-    // The price of each piece is rounded.
+    // Allow for rounding of each unit price.
     private static bool IsNear(decimal one, decimal other, decimal pieces) =>
         Math.Abs(one - other) <= Cent * pieces / 2;
 

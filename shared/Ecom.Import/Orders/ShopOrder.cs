@@ -3,42 +3,42 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Orders;
 
-/// <summary>An order of a file, whatever its layout.</summary>
+/// <summary>An order read from a file, independent of the file's layout.</summary>
 public sealed record ShopOrder
 {
     /// <summary>Its number in the shop.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Begins the ids of its events.</summary>
+    /// <summary>The prefix of its event ids.</summary>
     public required string Source { get; init; }
 
     public required DateTimeOffset PlacedAt { get; init; }
 
-    /// <summary>Whose it is.</summary>
+    /// <summary>The customer or visitor who placed it.</summary>
     public required Actor Actor { get; init; }
 
-    /// <summary>What was sold.</summary>
+    /// <summary>The sold lines.</summary>
     public required IReadOnlyList<ShopLine> Sold { get; init; }
 
-    /// <summary>What came back; quantities are positive.</summary>
+    /// <summary>The returned lines, with positive quantities.</summary>
     public required IReadOnlyList<ShopLine> Returned { get; init; }
 
-    /// <summary>Whether the file states lines at all.</summary>
+    /// <summary>Whether the file has order lines.</summary>
     public required bool HasLines { get; init; }
 
-    /// <summary>Whether the file states prices of lines: then one of 0 is a gift.</summary>
+    /// <summary>Whether the file has line prices. If so, a price of 0 is a gift.</summary>
     public required bool HasPrices { get; init; }
 
-    /// <summary>Lines of the file that came back; a credit note without lines has none.</summary>
+    /// <summary>The number of returned lines in the file. A credit note without lines has none.</summary>
     public int ReturnedLines => Returned.Count(line => line.Product != OrderEvents.UnnamedGoods);
 
-    /// <summary>When goods came back; null if nothing did.</summary>
+    /// <summary>The time of the return; null if nothing was returned.</summary>
     public DateTimeOffset? ReturnedAt { get; init; }
 
-    /// <summary>Whether the status says that all was paid back.</summary>
+    /// <summary>Whether the status indicates a full refund.</summary>
     public bool IsRefunded { get; init; }
 
-    /// <summary>Money that was paid back; null if the file does not say.</summary>
+    /// <summary>The refunded amount; null if the file does not provide it.</summary>
     public decimal? Refunded { get; init; }
 
     public DateTimeOffset? RefundedAt { get; init; }
@@ -50,10 +50,10 @@ public sealed record ShopOrder
 
     public string? Coupon { get; init; }
 
-    /// <summary>What the customer paid.</summary>
+    /// <summary>The amount that the customer paid.</summary>
     public decimal? Total { get; init; }
 
-    /// <summary>Goods after discounts.</summary>
+    /// <summary>The value of the goods after discounts.</summary>
     public decimal? Subtotal { get; init; }
 
     public decimal? Discount { get; init; }
@@ -62,7 +62,7 @@ public sealed record ShopOrder
 
     public decimal? Tax { get; init; }
 
-    /// <summary>What the goods cost, discounts taken off, without shipping.</summary>
+    /// <summary>The value of the goods after discounts, without shipping.</summary>
     public decimal Goods => Subtotal
         ?? (HasPrices || Sold.Any(line => line.Amount > 0)
             ? Math.Max(0, Sold.Sum(line => line.Amount) - Math.Abs(Discount ?? 0))
@@ -71,24 +71,24 @@ public sealed record ShopOrder
     /// <summary>Whether anything was bought.</summary>
     public bool IsSold => Sold.Count > 0 || (!HasLines && Goods > 0);
 
-    /// <summary>What was paid, as far as it is known.</summary>
+    /// <summary>The amount paid: the total, or else the sum of goods, shipping and tax.</summary>
     public decimal Paid => Total ?? (Goods + (Shipping ?? 0) + (Tax ?? 0));
 
-    /// <summary>Whether all that was sold cost nothing.</summary>
+    /// <summary>Whether all sold lines were free.</summary>
     public bool IsFree => Sold.Count > 0 && Sold.All(line => line.Amount == 0);
 
-    /// <summary>Whether this is no order but a document of goods that came back, such as a credit note.</summary>
+    /// <summary>Whether this is a return document, such as a credit note, rather than an order.</summary>
     public bool IsReturnDocument => Sold.Count == 0 && Returned.Count > 0 && !IsOfOrder;
 
-    /// <summary>Whether what came back names its order by its id.</summary>
+    /// <summary>Whether this is a refund that refers to its order by id.</summary>
     public bool IsOfOrder { get; init; }
 
-    /// <summary>Refunded money, besides goods that the file names; null if there is none.</summary>
+    /// <summary>The amount refunded without returned lines; null if there is none.</summary>
     public decimal? PaidBack => Returned.Count > 0 ? null
         : Refunded is > 0 ? Refunded
         : IsRefunded && Paid > 0 ? Paid : null;
 
-    /// <summary>Whether the customer has everything back.</summary>
+    /// <summary>Whether the order was refunded in full.</summary>
     public bool IsPaidBackInFull => IsRefunded || PaidBack >= Paid;
 }
 
@@ -99,25 +99,25 @@ public sealed record ShopLine
 
     public required string Product { get; init; }
 
-    /// <summary>Whole and positive.</summary>
+    /// <summary>The quantity, a positive integer.</summary>
     public required decimal Quantity { get; init; }
 
-    /// <summary>What the line cost.</summary>
+    /// <summary>The line total.</summary>
     public required decimal Amount { get; init; }
 
-    /// <summary>Discount that its total has taken off already.</summary>
+    /// <summary>The discount already included in the line total.</summary>
     public decimal TakenOff { get; init; }
 
-    /// <summary>What columns of discounts have taken off its stated price.</summary>
+    /// <summary>The amount that discount columns subtracted from the price in the file.</summary>
     public decimal ByColumns { get; init; }
 
-    /// <summary>Whether its stated price is the one after all discounts.</summary>
+    /// <summary>Whether the price in the file already includes all discounts.</summary>
     public bool IsReduced { get; init; }
 
     public decimal? ListPrice { get; init; }
 
     public decimal? Cost { get; init; }
 
-    /// <summary>Price of one piece as paid.</summary>
+    /// <summary>The unit price paid.</summary>
     public decimal Price => Amount / Quantity;
 }

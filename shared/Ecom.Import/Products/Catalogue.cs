@@ -4,23 +4,23 @@ using Ecom.Import.Orders;
 
 namespace Ecom.Import.Products;
 
-/// <summary>The products of an import: those of products' files, and what orders tell of others.</summary>
+/// <summary>The products of an import, from product files and from orders.</summary>
 public sealed class Catalogue
 {
     private readonly Dictionary<string, CatalogueItem> _items = new(StringComparer.Ordinal);
     private readonly Dictionary<string, decimal> _prices = new(StringComparer.Ordinal);
     private bool _hasUnnamedGoods;
 
-    /// <summary>Prices of products' files, for orders without.</summary>
+    /// <summary>The prices from product files, used for orders without prices.</summary>
     public IReadOnlyDictionary<string, decimal> Prices => _prices;
 
-    /// <summary>Products, and their variants that can be bought.</summary>
+    /// <summary>The number of listed products and of their purchasable variants.</summary>
     public (int Products, int Variants) Listed { get; private set; }
 
-    /// <summary>Listed ones that are not for sale.</summary>
+    /// <summary>The number of listed products that are not for sale.</summary>
     public int Inactive => _items.Values.Count(item => item.Listed?.GetValueOrDefault("active") is false);
 
-    /// <summary>Takes in the rows of one product, each of which may be a variant.</summary>
+    /// <summary>Adds the rows of one product, each of which may be a variant.</summary>
     public void List(IReadOnlyList<Record> rows, Faults faults)
     {
         // A row without a price is the parent of the others, unless it names a variant.
@@ -56,35 +56,37 @@ public sealed class Catalogue
             }
         }
 
-        // What another file listed already is no further product.
+        // Do not count a product that another file has already listed.
         if (faults.Found.Count == 0 && added > 0)
         {
             Listed = (Listed.Products + 1, Listed.Variants + added);
         }
     }
 
-    /// <summary>Takes in what an order says of its products.</summary>
+    /// <summary>Adds the product information in an order.</summary>
     public void Sell(ShopOrder order)
     {
         _hasUnnamedGoods |= !order.HasLines;
-        // What was free in a shop with prices has a note of the stock-keeper for its name.
+        // In a shop with prices, the name of a free line is a warehouse note.
         foreach (var line in order.Sold.Where(line => line.Amount > 0 || !line.Row.Table.Has(Targets.Price)))
         {
             ItemOf(line.Product).Sell(order, line);
         }
     }
 
-    /// <summary>Codes of products' files.</summary>
+    /// <summary>The ids of the products in product files.</summary>
     public IEnumerable<string> ListedIds =>
         _items.Where(item => item.Value.Listed is not null).Select(item => item.Key);
 
-    /// <summary>Codes of products whose name only orders tell.</summary>
+    /// <summary>The ids of the products whose name is known only from orders.</summary>
     public IEnumerable<string> OnlySoldIds =>
         _items.Where(item => item.Value is { HasName: false, Sales: > 0 }).Select(item => item.Key);
 
-    /// <summary>Objects for <c>PUT /v1/products/bulk</c>, by id.</summary>
-    /// <param name="changedAt">Time of what orders tell: the catalogue is not newer than its shop.</param>
-    /// <param name="isWanted">Whether a product that only orders name is to be sent.</param>
+    /// <summary>Returns the objects for <c>PUT /v1/products/bulk</c>, ordered by id.</summary>
+    /// <param name="changedAt">
+    /// The timestamp of products derived from orders, so that the catalogue is not newer than the history.
+    /// </param>
+    /// <param name="isWanted">Decides whether to send a product that appears only in orders.</param>
     public IEnumerable<ReadOnlyMemory<byte>> ToJson(DateTimeOffset changedAt, Func<string, bool> isWanted)
     {
         if (_hasUnnamedGoods)

@@ -4,13 +4,13 @@ using Ecom.Import.Orders;
 
 namespace Ecom.Import.Products;
 
-/// <summary>What products' files and orders tell of one product.</summary>
+/// <summary>The information on one product from product files and orders.</summary>
 public sealed class CatalogueItem
 {
-    /// <summary>What products' files say; null if none has it.</summary>
+    /// <summary>The fields from product files; null if no file lists the product.</summary>
     public Dictionary<string, object?>? Listed { get; private set; }
 
-    /// <summary>How often each name stands in an order.</summary>
+    /// <summary>The number of times each name occurs in orders.</summary>
     public Dictionary<string, int> Names { get; } = new(StringComparer.Ordinal);
 
     public string? Brand { get; private set; }
@@ -25,15 +25,15 @@ public sealed class CatalogueItem
 
     public int Sales { get; private set; }
 
-    /// <summary>Whether a products' file names it.</summary>
+    /// <summary>Whether a product file provides the name.</summary>
     public bool HasName => Listed?.ContainsKey("name") == true;
 
-    /// <summary>The commonest name; null if none is known.</summary>
+    /// <summary>The listed name, or else the most frequent name in orders; null if none is known.</summary>
     public string? Name => Listed?.GetValueOrDefault("name") as string ?? Names
         .OrderByDescending(name => name.Value).ThenBy(name => name.Key, StringComparer.Ordinal)
         .Select(name => name.Key).FirstOrDefault();
 
-    /// <summary>Adds what a file says; what an earlier one said of other things stays.</summary>
+    /// <summary>Merges the fields from a product file. Other fields from earlier files are kept.</summary>
     public void List(Dictionary<string, object?> given)
     {
         Listed ??= given;
@@ -43,7 +43,7 @@ public sealed class CatalogueItem
         }
     }
 
-    /// <summary>Adds what a line of an order says.</summary>
+    /// <summary>Adds the information in an order line.</summary>
     public void Sell(ShopOrder order, ShopLine line)
     {
         Sales++;
@@ -61,11 +61,11 @@ public sealed class CatalogueItem
         }
     }
 
-    /// <summary>A listed product as an object for <c>PUT /v1/products/bulk</c>.</summary>
+    /// <summary>Serializes a listed product for <c>PUT /v1/products/bulk</c>.</summary>
     public byte[] ListedJson(string id, Func<string, bool> isWanted)
     {
         var listed = Listed!;
-        // What a list leaves out of a new product, orders may tell.
+        // Fill in a new product's missing fields from orders.
         if (!HasName && Name is { } name && isWanted(id))
         {
             listed["name"] = name;
@@ -79,7 +79,7 @@ public sealed class CatalogueItem
         return JsonSerializer.SerializeToUtf8Bytes(listed);
     }
 
-    /// <summary>The same of a product that only orders name.</summary>
+    /// <summary>Serializes a product that appears only in orders.</summary>
     public byte[] SoldJson(string id, Func<string?, string?> categories, DateTimeOffset changedAt) =>
         JsonSerializer.SerializeToUtf8Bytes(new Dictionary<string, object?>
         {

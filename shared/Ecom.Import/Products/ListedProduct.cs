@@ -2,14 +2,14 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Products;
 
-/// <summary>A product or variant of a products' file, as <c>PUT /v1/products/bulk</c> takes it.</summary>
+/// <summary>Converts a product or variant from a product file to the format of <c>PUT /v1/products/bulk</c>.</summary>
 public static class ListedProduct
 {
-    /// <summary>What a file says of a product: nothing where a column is missing or a cell is empty.</summary>
-    /// <param name="id">Its code.</param>
-    /// <param name="row">Its own row: price, cost and stock are of the variant.</param>
-    /// <param name="rows">All rows of the product: name, brand and category may stand in the first alone.</param>
-    /// <param name="faults">Takes what cannot be read.</param>
+    /// <summary>Reads the fields of a product. Missing columns and empty cells are omitted.</summary>
+    /// <param name="id">The product id.</param>
+    /// <param name="row">The variant's row, which has its price, cost and stock.</param>
+    /// <param name="rows">All rows of the product. Name, brand and category may appear only in the first.</param>
+    /// <param name="faults">Collects parse errors.</param>
     public static Dictionary<string, object?> Read(
         string id, Record row, IReadOnlyList<Record> rows, Faults faults)
     {
@@ -51,7 +51,7 @@ public static class ListedProduct
         }
     }
 
-    // Oversold is sold out, and so is what is not available; a product that is available has an unknown stock.
+    // Oversold and unavailable products have stock 0. An available product without a count has unknown stock.
     private static long? StockOf(Record row, Faults faults) =>
         row.Number("stock", faults) is { } stock ? (long)Math.Max(0, decimal.Floor(stock))
             : row.Flag("available", faults) == false ? 0 : null;

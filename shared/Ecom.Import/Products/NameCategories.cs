@@ -1,9 +1,11 @@
 namespace Ecom.Import.Products;
 
-/// <summary>Finds categories in names in capitals, as wholesalers write them: "LUNCH BAG RED" is a bag.</summary>
+/// <summary>
+/// Infers categories from upper-case product names as wholesalers write them: "LUNCH BAG RED" is a bag.
+/// </summary>
 public static class NameCategories
 {
-    // A noun that heads fewer names than this is no category.
+    // The minimum number of names that a head noun needs to become a category.
     private const int SmallestCategory = 12;
 
     private static readonly HashSet<string> _qualifiers = new(StringComparer.Ordinal)
@@ -14,7 +16,7 @@ public static class NameCategories
         "Turquoise", "Vintage", "White", "With", "Yellow",
     };
 
-    /// <returns>Gives the category of a name; null if it has none.</returns>
+    /// <returns>A function that returns the category of a name, or null if it has none.</returns>
     public static Func<string?, string?> Of(IEnumerable<string?> names)
     {
         var categories = names
@@ -27,7 +29,7 @@ public static class NameCategories
         return name => Nouns(name).FirstOrDefault(categories.Contains);
     }
 
-    // English puts the noun last, and such shops put colour, size and pattern behind it.
+    // English puts the head noun last, but such shops append colour, size and pattern.
     private static IEnumerable<string> Nouns(string? name) =>
         name is null || name.Any(char.IsLower) ? [] : name
             .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)

@@ -2,11 +2,11 @@ using System.Text;
 
 namespace Ecom.Import.Reading;
 
-/// <summary>Sorts more than memory holds: what is too much lies on disk in sorted parts, which are merged.</summary>
-/// <param name="compare">A complete order: no two things are alike.</param>
-/// <param name="write">Writes one thing.</param>
+/// <summary>An external merge sort: items that exceed the memory limit are spilled to disk in sorted parts.</summary>
+/// <param name="compare">A total order in which no two items are equal.</param>
+/// <param name="write">Writes one item.</param>
 /// <param name="read">Reads what <paramref name="write"/> wrote.</param>
-/// <param name="mostInMemory">Things that are held in memory.</param>
+/// <param name="mostInMemory">The maximum number of items in memory.</param>
 public sealed class DiskSort<T>(
     Comparison<T> compare, Action<BinaryWriter, T> write, Func<BinaryReader, T> read, int mostInMemory) : IDisposable
 {
@@ -16,7 +16,7 @@ public sealed class DiskSort<T>(
     private readonly List<(FileStream File, int Count)> _parts = [];
     private bool _isSorted;
 
-    /// <summary>Everything that was added.</summary>
+    /// <summary>The number of items added.</summary>
     public int Count { get; private set; }
 
     /// <summary>Opens an empty file for a part.</summary>
@@ -33,7 +33,7 @@ public sealed class DiskSort<T>(
         }
     }
 
-    /// <summary>Everything in order; may be read again, once it was read to its end.</summary>
+    /// <summary>Returns all items in order. It can be enumerated again once an enumeration has finished.</summary>
     public IEnumerable<T> Sorted()
     {
         if (!_isSorted)
@@ -55,7 +55,7 @@ public sealed class DiskSort<T>(
             }
             catch (IOException)
             {
-                // Closing tries once more to write what found no room, and would hide the message about that.
+                // Closing retries the failed write, and its exception would hide the disk-full message.
             }
         }
     }
@@ -86,8 +86,8 @@ public sealed class DiskSort<T>(
         }
     }
 
-    // Customers' data lies here for a moment: only the owner may read it, and it has no name, so that an import that is
-    // killed leaves nothing.
+    // The file holds customer data. Only the owner can read it, and it is unlinked at once, so that a killed import
+    // leaves nothing behind.
     private static FileStream OpenNameless()
     {
         var path = Path.Combine(Path.GetTempPath(), $"ecom-import-{Guid.NewGuid():N}");

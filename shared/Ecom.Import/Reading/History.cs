@@ -6,7 +6,7 @@ using Ecom.Import.Products;
 
 namespace Ecom.Import.Reading;
 
-/// <summary>A shop's files as events in the order of time, ready to be sent.</summary>
+/// <summary>The events from a shop's files in time order, ready to be sent.</summary>
 public sealed class History : IDisposable
 {
     private const int MostEventsInMemory = 50_000;
@@ -29,26 +29,28 @@ public sealed class History : IDisposable
 
     public HistoryFigures Figures { get; } = new();
 
-    /// <summary>Writes the events; knows by how much their times were moved.</summary>
+    /// <summary>The event serializer, which also holds the time shift.</summary>
     public EventJson Json { get; }
 
-    /// <summary>The same for the same files if they were read in the same way.</summary>
+    /// <summary>A hash that is equal for the same files read with the same options.</summary>
     public string Fingerprint => $"{EventCount}-{_content:x16}";
 
     public int EventCount => _events.Count;
 
-    /// <summary>Everything but the catalogue, by time; the same files always give the same.</summary>
+    /// <summary>All events except the catalogue, in a deterministic time order.</summary>
     public IEnumerable<PreparedEvent> Events => _events.Sorted();
 
-    /// <summary>Not among the events: they matter only for orders that an earlier import sent.</summary>
+    /// <summary>
+    /// The cancelled orders. They are not in the events, because they matter only if an earlier import sent the order.
+    /// </summary>
     public IReadOnlyList<Cancellation> Cancellations { get; private set; } = [];
 
-    /// <summary>Makes events of records.</summary>
-    /// <param name="records">All of them, sorted so that those of one order stand together.</param>
-    /// <param name="tables">Where they come from; how they are written is decided.</param>
-    /// <param name="rejected">Takes rows that cannot be read.</param>
+    /// <summary>Converts records to events.</summary>
+    /// <param name="records">All records, sorted so that those of one order are adjacent.</param>
+    /// <param name="tables">The source tables, with their number and date formats resolved.</param>
+    /// <param name="rejected">Collects the rows that cannot be read.</param>
     /// <param name="shift">Added to every time.</param>
-    /// <param name="now">Time of what states none.</param>
+    /// <param name="now">The time for records without one.</param>
     public static History Of(IEnumerable<Record> records, IReadOnlyList<MappedTable> tables, RejectedRows rejected,
         TimeSpan shift, DateTimeOffset now)
     {
@@ -110,7 +112,7 @@ public sealed class History : IDisposable
             if (group.Count > MostLines)
             {
                 throw new SetupException($"{record.Table.Table.Name}: more than {MostLines:N0} rows belong to "
-                    + $"'{record.Key}'. Is that the column which tells one from another?");
+                    + $"'{record.Key}'. Is the right column mapped as the id?");
             }
         }
 
@@ -120,7 +122,7 @@ public sealed class History : IDisposable
         }
     }
 
-    // What has no id stands alone, but for the parts of one JSON object and the rows of one list.
+    // Records without an id are not grouped, except for the parts of one JSON object and the rows of one list.
     private static bool BelongTogether(Record one, Record other) =>
         one.Kind == other.Kind && one.Key == other.Key && (one.Kind != RecordKind.Products || one.Table == other.Table)
         && (one.Key.Length > 0
@@ -134,7 +136,7 @@ public sealed class History : IDisposable
 
     private void AddOther(OtherEvents others, IReadOnlyList<Record> group, Faults faults)
     {
-        // What is sent in part could not be corrected: it would come again as a duplicate.
+        // A partly sent group could not be corrected, because resending it would count as a duplicate.
         var events = others.Of(group, faults);
         foreach (var (name, item) in faults.Found.Count == 0 ? events : [])
         {

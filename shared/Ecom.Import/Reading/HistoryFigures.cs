@@ -2,51 +2,53 @@ using Ecom.Import.Orders;
 
 namespace Ecom.Import.Reading;
 
-/// <summary>What files come to, counted while they are read.</summary>
+/// <summary>The totals of an import, counted while the files are read.</summary>
 public sealed class HistoryFigures
 {
     private const string WithoutGoods = "without goods";
 
     private readonly Dictionary<string, Money> _byCurrency = new(StringComparer.Ordinal);
 
-    /// <summary>Orders, those included that came to nothing.</summary>
+    /// <summary>The number of orders, including those that were not sales.</summary>
     public int Orders { get; private set; }
 
     /// <summary>Lines of orders and returns, without repeated ones.</summary>
     public int Lines { get; private set; }
 
-    /// <summary>Lines that repeat others: within an order, or in another export that holds the order too.</summary>
+    /// <summary>The number of repeated lines, within an order or across overlapping exports.</summary>
     public int RepeatedLines { get; set; }
 
     /// <summary>Lines that were kept although they equal another line of their order.</summary>
     public int IdenticalLines { get; set; }
 
-    /// <summary>Orders whose discount was taken off prices that may be reduced already.</summary>
+    /// <summary>The number of orders whose discount was applied to prices that may already be discounted.</summary>
     public int AssumedDiscounts { get; set; }
 
     /// <summary>Lines that are part of an event.</summary>
     public int SentLines { get; private set; }
 
-    /// <summary>Orders that were no sale, by the word of their status.</summary>
+    /// <summary>The number of orders that were not sales, by status.</summary>
     public SortedDictionary<string, int> LeftOut { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Things other than orders, by name.</summary>
+    /// <summary>The number of events other than orders, by name.</summary>
     public SortedDictionary<string, int> Events { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Orders whose money went back whole, or goods that came back.</summary>
+    /// <summary>The number of full refunds and returns.</summary>
     public int FullRefunds { get; private set; }
 
-    /// <summary>Other money that went back.</summary>
+    /// <summary>The amounts of partial refunds.</summary>
     public List<decimal> PartRefunds { get; } = [];
 
     public DateTimeOffset? First { get; private set; }
 
     public DateTimeOffset? Last { get; private set; }
 
-    /// <summary>The earliest order, to be shown.</summary>
+    /// <summary>The earliest order, shown as an example.</summary>
     public ShopOrder? Example { get; private set; }
 
-    /// <summary>Amounts by currency, the one with the most sales first; "" is the shop's.</summary>
+    /// <summary>
+    /// The amounts by currency, ordered by descending number of sales. An empty key means the shop's currency.
+    /// </summary>
     public IReadOnlyList<KeyValuePair<string, Money>> Currencies =>
         [.. _byCurrency.OrderByDescending(one => one.Value.Sales).ThenBy(one => one.Key, StringComparer.Ordinal)];
 
@@ -72,7 +74,7 @@ public sealed class HistoryFigures
 
         if (!order.IsSold && order.Returned.Count == 0 && !order.IsOfOrder)
         {
-            // Postage or a correction alone.
+            // The order contains only postage or an adjustment.
             LeftOut[WithoutGoods] = LeftOut.GetValueOrDefault(WithoutGoods) + 1;
             return;
         }

@@ -3,9 +3,9 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Reading;
 
-/// <summary>Reads a shop's files: bytes become rows, rows records, records orders and events.</summary>
-/// <param name="choice">What the user says of the files.</param>
-/// <param name="ask">Answers a question; null if nobody is there to answer.</param>
+/// <summary>Reads a shop's files into rows, then records, then orders and events.</summary>
+/// <param name="choice">The user's options for reading the files.</param>
+/// <param name="ask">Prompts the user; null if the import is not interactive.</param>
 public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, string>? ask = null) : IDisposable
 {
     private const int MostRecordsInMemory = 600_000;
@@ -17,14 +17,14 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
     private IReadOnlyList<MappedTable> _tables = [];
     private DiskSort<Record>? _records;
 
-    /// <summary>The tables that were understood.</summary>
+    /// <summary>The recognised tables.</summary>
     public IReadOnlyList<MappedTable> Tables => _tables;
 
     /// <summary>Reads all rows of some files, once.</summary>
     /// <param name="paths">The files.</param>
     /// <param name="own">The user's mappings.</param>
-    /// <param name="progress">Called with the rows that were read.</param>
-    /// <exception cref="SetupException">A file cannot be understood.</exception>
+    /// <param name="progress">Receives the number of rows read.</param>
+    /// <exception cref="SetupException">A file is not recognised.</exception>
     public void Read(IReadOnlyList<string> paths, IReadOnlyList<Mapping> own, Action<int> progress)
     {
         _tables = Recognition.Of([.. paths.Select(path => TableFile.Open(path, choice.Encoding))], own);
@@ -66,8 +66,10 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
         }
     }
 
-    /// <summary>Decides how numbers, dates and ids are written; asks for what the columns leave open.</summary>
-    /// <exception cref="SetupException">Nobody is there to answer; the message names the options.</exception>
+    /// <summary>Resolves the formats of numbers, dates and ids, and prompts the user if they are ambiguous.</summary>
+    /// <exception cref="SetupException">
+    /// A format is ambiguous and prompting is not possible. The message names the options.
+    /// </exception>
     public void Settle()
     {
         foreach (var table in _tables)
@@ -83,14 +85,14 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
         var numbers = _tables.SelectMany(table => table.Ungrouped).Select(ids => ids.Target).ToHashSet();
         if (numbers.Count > 0)
         {
-            // The same ids in another file must go on matching, also in a column that has others among them.
+            // The same ids in other files must still match, even in a column with mixed formats.
             foreach (var table in _tables)
             {
                 table.Ungrouped = Array.FindAll(
                     _ids[table], ids => ids.Example is not null && numbers.Contains(ids.Target));
             }
 
-            // Records stand in the order of their ids.
+            // Records are sorted by id, so they must be sorted again.
             using var written = _records!;
             _records = NewSort();
             foreach (var record in written.Sorted())
@@ -100,13 +102,13 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
         }
     }
 
-    /// <summary>The last time that a record states.</summary>
+    /// <summary>Returns the latest time in the records.</summary>
     public DateTimeOffset? FindLast() =>
         _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new Faults()));
 
-    /// <summary>Makes events of the records.</summary>
+    /// <summary>Converts the records to events.</summary>
     /// <param name="shift">Added to every time.</param>
-    /// <param name="now">Time of what states none.</param>
+    /// <param name="now">The time for records without one.</param>
     public History Build(TimeSpan shift, DateTimeOffset now) =>
         History.Of(_records!.Sorted(), _tables, _rejected, shift, now);
 
@@ -135,7 +137,7 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
         table.Point = choice.Point ?? spelling.Point ?? (Ask(table, new OpenQuestion(
             (spelling.OpenNumber is { } number ? $"{number} may be thousands or have a fraction."
                 : "some numbers have a point before the fraction, others a comma.")
-                + " Which sign stands before the fraction?",
+                + " Which is the decimal separator?",
             "--decimal", ["comma", "point"])) == "comma" ? ',' : '.');
         table.Dates = choice.Dates ?? spelling.Dates ?? table.Mapping.Dates ?? (Ask(table, new OpenQuestion(
             (spelling.OpenDate is { } date ? $"{date} may begin with the day or with the month."
@@ -143,7 +145,7 @@ public sealed class HistoryReader(ReadingChoice choice, Func<OpenQuestion, strin
             "--dates", ["day-first", "month-first"])) == "day-first" ? DateOrder.DayFirst : DateOrder.MonthFirst);
     }
 
-    // A dollar is an American one unless the shop has another; a crown or a yen may be several.
+    // "$" means USD unless the shop uses another dollar. Crown and yen signs are ambiguous.
     private string? FindCurrency(MappedTable table) =>
         table.SharedSign is not { } sign || CurrencySign.Sharing(sign).Contains(choice.ShopCurrency) ? null
             : sign == "$" ? "USD"

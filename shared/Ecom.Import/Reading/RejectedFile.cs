@@ -5,7 +5,7 @@ using Ecom.Import.Mappings;
 namespace Ecom.Import.Reading;
 
 /// <summary>
-/// Writes rejected rows as they were, with line and reason, so that they can be corrected and imported.
+/// Writes rejected rows unchanged, with line number and reason, so that they can be corrected and reimported.
 /// </summary>
 public static class RejectedFile
 {
@@ -16,12 +16,12 @@ public static class RejectedFile
     // Spreadsheets also split at semicolons or tabs, depending on their locale.
     private static readonly SearchValues<char> _quoted = SearchValues.Create(",;\t\"\r\n");
 
-    /// <summary>Writes a file for each table with rejected rows, and deletes what earlier imports left.</summary>
-    /// <param name="history">What was read and sent.</param>
-    /// <param name="folder">Where they lie, unless somebody says where.</param>
-    /// <param name="stated">A file; a folder if there are several tables.</param>
-    /// <param name="isDryRun">Nothing was sent, so what earlier imports left is still needed.</param>
-    /// <returns>The files.</returns>
+    /// <summary>Writes a file for each table with rejected rows, and deletes stale files of earlier imports.</summary>
+    /// <param name="history">The imported history.</param>
+    /// <param name="folder">The default output folder.</param>
+    /// <param name="stated">The user's output file, or a folder if there are several tables.</param>
+    /// <param name="isDryRun">Whether nothing was sent, in which case the files of earlier imports are kept.</param>
+    /// <returns>The paths of the written files.</returns>
     public static IReadOnlyList<string> WriteAll(History history, string folder, string? stated, bool isDryRun = false)
     {
         var written = new List<string>();
@@ -50,15 +50,15 @@ public static class RejectedFile
     }
 
     /// <summary>Writes the rows of a table that were rejected.</summary>
-    /// <param name="path">Where to.</param>
+    /// <param name="path">The output path.</param>
     /// <param name="table">The table.</param>
     /// <param name="reasons">Reasons by line.</param>
     public static void Write(string path, MappedTable table, IReadOnlyDictionary<int, string> reasons)
     {
-        // Somebody may name the very file that is read.
+        // The output may be the same file as the input.
         ImportFiles.Replace(path, content =>
         {
-            // Spreadsheets take a file without a mark for one in the machine's old code page.
+            // Without a byte order mark, spreadsheets assume the legacy code page.
             using var file = new StreamWriter(content, new UTF8Encoding(true), leaveOpen: true);
             WriteRows(file, table, reasons);
         }, "--rejected");
@@ -80,14 +80,14 @@ public static class RejectedFile
         }
     }
 
-    /// <summary>A text as it stands in the file: what begins like a formula is marked as text, numbers stay.</summary>
+    /// <summary>Escapes a CSV field. Values that look like formulas are marked as text, but numbers are not.</summary>
     public static string Field(string text)
     {
         text = IsFormula(text) ? $"'{text}" : text;
         return !text.ContainsAny(_quoted) ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }
 
-    // "orders.csv.gz" is orders; a sheet or a file of an archive is named behind it.
+    // "orders.csv.gz" becomes "orders". The name of a sheet or archive entry is appended.
     private static string NameOf(string table)
     {
         var parts = table.Replace('/', '-').Split(", ", 2);

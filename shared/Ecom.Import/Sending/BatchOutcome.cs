@@ -3,10 +3,10 @@ using Ecom.Import.Events;
 
 namespace Ecom.Import.Sending;
 
-/// <summary>What ingestion's verdicts on a batch mean for the orders and rows of an import.</summary>
+/// <summary>Maps ingestion's results for a batch to the orders and rows of an import.</summary>
 public static partial class BatchOutcome
 {
-    /// <summary>Counts the verdicts, and remembers what was taken.</summary>
+    /// <summary>Counts the results and records the accepted orders.</summary>
     public static Tally TallyOf(SentBatch batch, SentOrders sentBefore)
     {
         var tally = batch.Tally();
@@ -17,7 +17,7 @@ public static partial class BatchOutcome
         return tally;
     }
 
-    /// <summary>Rows of the files whose event or line was refused.</summary>
+    /// <summary>Returns the source rows whose event or order line was rejected.</summary>
     public static IEnumerable<(SourceRow Row, string Reason)> RejectedRowsOf(SentBatch batch)
     {
         foreach (var (item, verdict) in batch.Verdicts)

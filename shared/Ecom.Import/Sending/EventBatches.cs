@@ -1,17 +1,19 @@
 namespace Ecom.Import.Sending;
 
-/// <summary>Cuts a sequence into batches that the server takes. The same one always gives the same batches.</summary>
+/// <summary>
+/// Splits a sequence into batches within the server's limits. The same input always gives the same batches.
+/// </summary>
 public static class EventBatches
 {
-    /// <summary>Events or products in one request.</summary>
+    /// <summary>The maximum number of events or products per request.</summary>
     public const int MostEvents = 500;
 
-    /// <summary>The server's limit for a request is 1 MB; the rest is for the batch's own text.</summary>
+    /// <summary>The server's request limit is 1 MB. The remainder is reserved for the batch envelope.</summary>
     public const int MostBytes = 1_000_000;
 
     /// <param name="items">Events or products.</param>
-    /// <param name="length">Bytes of one.</param>
-    /// <returns>Batches that follow each other; an item larger than the limit is alone in its batch.</returns>
+    /// <param name="length">Returns the size of an item in bytes.</param>
+    /// <returns>Consecutive batches. An item above the size limit gets a batch of its own.</returns>
     public static IEnumerable<IReadOnlyList<T>> Cut<T>(IEnumerable<T> items, Func<T, int> length)
     {
         var batch = new List<T>();

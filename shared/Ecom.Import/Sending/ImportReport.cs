@@ -3,7 +3,7 @@ using Ecom.Import.Reading;
 
 namespace Ecom.Import.Sending;
 
-/// <summary>What an import came to.</summary>
+/// <summary>The result of an import.</summary>
 public sealed record ImportReport
 {
     private const double MostRefused = 0.1;
@@ -16,16 +16,16 @@ public sealed record ImportReport
     /// <summary>Lines that repeat another one; not sent.</summary>
     public required int DuplicateLinesInFile { get; init; }
 
-    /// <summary>Products that the catalogue took.</summary>
+    /// <summary>The number of products that the catalogue accepted.</summary>
     public required int Products { get; init; }
 
-    /// <summary>Products that the catalogue had like this already.</summary>
+    /// <summary>The number of products that were already up to date.</summary>
     public int UnchangedProducts { get; init; }
 
-    /// <summary>Products that the catalogue refused, by reason.</summary>
+    /// <summary>The number of rejected products, by reason.</summary>
     public required IReadOnlyDictionary<string, int> RejectedProducts { get; init; }
 
-    /// <summary>Verdicts on the events and their lines.</summary>
+    /// <summary>The outcomes of the events and their lines.</summary>
     public required Tally Tally { get; init; }
 
     /// <summary>Days by which dates were shifted.</summary>
@@ -39,55 +39,59 @@ public sealed record ImportReport
     /// <summary>Whether nothing was sent.</summary>
     public bool DryRun { get; init; }
 
-    /// <summary>Orders in the files, those included that came to nothing.</summary>
+    /// <summary>The number of orders in the files, including those that were not sales.</summary>
     public int Orders { get; init; }
 
     /// <summary>Customers, or visitors where no customer is known.</summary>
     public int Customers { get; init; }
 
-    /// <summary>Currency of the amounts below; of several the one with the most sales.</summary>
+    /// <summary>The currency of the amounts below. If there are several, this is the one with the most sales.</summary>
     public string? Currency { get; init; }
 
-    /// <summary>Orders that are sales, also those that were refunded later.</summary>
+    /// <summary>The number of sales, including those refunded later.</summary>
     public int Sales { get; init; }
 
-    /// <summary>What their goods cost after discounts, without shipping.</summary>
+    /// <summary>The value of the goods sold, after discounts and without shipping.</summary>
     public decimal Revenue { get; init; }
 
-    /// <summary>Orders whose discount was taken off prices that may be reduced already.</summary>
+    /// <summary>The number of orders whose discount was applied to prices that may already be discounted.</summary>
     public int AssumedDiscounts { get; init; }
 
     public int Refunds { get; init; }
 
-    /// <summary>What was paid back.</summary>
+    /// <summary>The total amount refunded.</summary>
     public decimal Refunded { get; init; }
 
     /// <summary>Amounts in other currencies.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, HistoryFigures.Money>? OtherCurrencies { get; init; }
 
-    /// <summary>Rows with something that cannot be read or taken.</summary>
+    /// <summary>The number of unreadable or rejected rows.</summary>
     public int Rejected { get; init; }
 
-    /// <summary>Rows that are kept back with them, since they belong to the same order.</summary>
+    /// <summary>The number of rows held back because their order has a rejected row.</summary>
     public int KeptBack { get; init; }
 
     /// <summary>Rows of the files, without blank ones.</summary>
     public int Rows { get; init; }
 
-    /// <summary>Lines that are not sent: of orders that came to nothing, of postage, or kept back.</summary>
+    /// <summary>
+    /// The number of lines not sent: lines of orders that were not sales, postage, and lines held back.
+    /// </summary>
     public int LinesNotSent { get; init; }
 
-    /// <summary>Orders that were no sale, by the word of their status.</summary>
+    /// <summary>The number of orders that were not sales, by status.</summary>
     public IReadOnlyDictionary<string, int> LeftOut { get; init; } = new Dictionary<string, int>();
 
-    /// <summary>Columns without a meaning, of lists whose columns have common names.</summary>
+    /// <summary>The unmapped columns of files that were read with a generic mapping.</summary>
     public IReadOnlyList<string> NotRead { get; init; } = [];
 
     /// <summary>Events other than orders, by name.</summary>
     public IReadOnlyDictionary<string, int> Events { get; init; } = new Dictionary<string, int>();
 
-    /// <summary>Orders and refunds that came with another content before; not taken.</summary>
+    /// <summary>
+    /// The number of orders and refunds that were ignored because they were sent earlier with different content.
+    /// </summary>
     public int ChangedSince => Tally.ChangedEvents;
 
     /// <summary>Orders that an earlier import sent and that are cancelled now.</summary>
@@ -99,18 +103,22 @@ public sealed record ImportReport
 
     public int RejectedLines => Tally.RejectedLines.Values.Sum();
 
-    /// <summary>Whether every line was judged, is a duplicate, or was not sent for a reason.</summary>
+    /// <summary>
+    /// Whether every line is accounted for as accepted, rejected, duplicate or deliberately not sent.
+    /// </summary>
     public bool AddsUp => DryRun || Tally.AcceptedLines + DuplicateLines + RejectedLines + LinesNotSent == Lines;
 
-    /// <summary>Whether something was taken and at most a tenth refused; in a dry run, whether nothing is.</summary>
+    /// <summary>
+    /// Whether something was accepted and at most 10 % of rows were rejected. A dry run must have no rejected rows.
+    /// </summary>
     public bool IsGood => DryRun ? Rejected == 0
         : Tally.AcceptedEvents + Tally.DuplicateEvents + Products + UnchangedProducts > 0
             && Rejected + KeptBack <= MostRefused * Rows;
 
-    /// <summary>What files come to before anything is sent.</summary>
+    /// <summary>Creates the report of files that have been read but not yet sent.</summary>
     /// <param name="source">Names of the files.</param>
-    /// <param name="history">What was read.</param>
-    /// <param name="shopCurrency">Currency of what states none.</param>
+    /// <param name="history">The events read from the files.</param>
+    /// <param name="shopCurrency">The currency of amounts without one.</param>
     public static ImportReport Of(string source, History history, string shopCurrency)
     {
         var figures = history.Figures;

@@ -6,37 +6,43 @@ using Ecom.Import.Events;
 
 namespace Ecom.Import.Sending;
 
-/// <summary>How far an import has come: a file in <c>.local/imports</c>, named after what its sources hold.</summary>
-/// <remarks>It is gone once the import is complete: the next one of the same files sends everything again.</remarks>
+/// <summary>
+/// The progress of an import, stored in <c>.local/imports</c> in a file named after a hash of the source files.
+/// </summary>
+/// <remarks>
+/// It is deleted when the import completes, so the next import of the same files sends everything again.
+/// </remarks>
 public sealed record ImportState
 {
     private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
     private string _path = "";
 
-    /// <summary>Where it goes. Another address begins again.</summary>
+    /// <summary>The target URL. An import to a different URL starts over.</summary>
     public required string Address { get; init; }
 
-    /// <summary>How far dates are shifted; kept, so that a resumed import shifts by the same weeks.</summary>
+    /// <summary>The date shift, stored so that a resumed import uses the same one.</summary>
     public required TimeSpan Shift { get; init; }
 
-    /// <summary>How the files were read; null in states of versions that cut other batches.</summary>
+    /// <summary>
+    /// The fingerprint of the events; null in states written by versions that split batches differently.
+    /// </summary>
     public string? Reading { get; init; }
 
-    /// <summary>Verdicts on the catalogue; null until it is there.</summary>
+    /// <summary>The outcomes of the catalogue; null until it has been sent.</summary>
     public Tally? Products { get; set; }
 
     /// <summary>Finished batches of events, by number.</summary>
     public SortedDictionary<int, Tally> Batches { get; init; } = [];
 
-    /// <summary>The interrupted import of some files; null if there is none.</summary>
-    /// <param name="folder">Where states are kept.</param>
+    /// <summary>Returns the state of an interrupted import of the files; null if there is none.</summary>
+    /// <param name="folder">The folder that stores the states.</param>
     /// <param name="files">The files to import.</param>
-    /// <param name="address">Where they go.</param>
+    /// <param name="address">The target URL.</param>
     public static ImportState? Find(string folder, IReadOnlyList<string> files, string address) =>
         Load(PathOf(folder, files)) is { } state && state.Address == address ? state : null;
 
-    /// <summary>Goes on with this state, if it is of files that were read in the same way, else begins again.</summary>
-    /// <remarks>Duplicates are recognised by the server: to begin again costs time, not correctness.</remarks>
+    /// <summary>Resumes the saved state if the files were read in the same way, and otherwise starts over.</summary>
+    /// <remarks>The server detects duplicates, so starting over only costs time.</remarks>
     public static ImportState Open(string folder, IReadOnlyList<string> files, ImportState begin)
     {
         var found = Find(folder, files, begin.Address);
@@ -53,7 +59,7 @@ public sealed record ImportState
 
     public void Save() => ImportFiles.Replace(_path, file => JsonSerializer.Serialize(file, this, _indented));
 
-    /// <summary>Remembers rows that the server refused.</summary>
+    /// <summary>Records rows that the server rejected.</summary>
     public void Reject(int batch, IEnumerable<(SourceRow Row, string Reason)> rows)
     {
         var lines = rows.Select(row => string.Create(
@@ -61,7 +67,7 @@ public sealed record ImportState
         ImportFiles.Append(RejectedPath, Encoding.UTF8.GetBytes(string.Concat(lines)));
     }
 
-    /// <summary>Rows that the server refused in finished batches.</summary>
+    /// <summary>Returns the rows that the server rejected in finished batches.</summary>
     public IEnumerable<(SourceRow Row, string Reason)> Rejected() =>
         !File.Exists(RejectedPath) ? [] : File.ReadLines(RejectedPath)
             .Select(line => line.Split('\t', 4))

@@ -5,8 +5,8 @@ using System.Text.Json;
 
 namespace Ecom.Import.Sending;
 
-/// <summary>Sends prepared events to ingestion and waits when it asks to.</summary>
-/// <remarks>The events are bytes already: the typed client would parse and write each of them again.</remarks>
+/// <summary>Sends prepared events to ingestion, with retries that honour Retry-After.</summary>
+/// <remarks>The events are already serialized. The typed client would parse and serialize each of them again.</remarks>
 public sealed class IngestionGateway(HttpClient http, TimeProvider time)
 {
     private const int MostAttempts = 20;
@@ -14,23 +14,23 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
     private static readonly MediaTypeHeaderValue _json = new("application/json");
     private static readonly JsonSerializerOptions _web = new(JsonSerializerDefaults.Web);
 
-    /// <summary>A gateway for the service at an address.</summary>
+    /// <summary>Creates a gateway for the service at an address.</summary>
     public static IngestionGateway Connect(Uri address, string key, TimeProvider time)
     {
-        // Batches are judged one by one; a minute is far beyond what one takes.
+        // A minute is far longer than one batch takes to process.
         var http = new HttpClient { BaseAddress = address, Timeout = TimeSpan.FromMinutes(1) };
         http.DefaultRequestHeaders.Add("X-Api-Key", key);
         return new IngestionGateway(http, time);
     }
 
-    /// <summary>One batch to <c>POST /v1/batch</c>.</summary>
-    /// <returns>Verdicts in the order of the events.</returns>
+    /// <summary>Sends one batch to <c>POST /v1/batch</c>.</summary>
+    /// <returns>The results in the order of the events.</returns>
     public Task<IReadOnlyList<Verdict>> SendEventsAsync(
         IEnumerable<ReadOnlyMemory<byte>> events, CancellationToken cancellation) =>
         SendAsync(HttpMethod.Post, "v1/batch", "batch", [.. events], cancellation);
 
-    /// <summary>One batch to <c>PUT /v1/products/bulk</c>.</summary>
-    /// <returns>Verdicts in the order of the products.</returns>
+    /// <summary>Sends one batch to <c>PUT /v1/products/bulk</c>.</summary>
+    /// <returns>The results in the order of the products.</returns>
     public Task<IReadOnlyList<Verdict>> PutProductsAsync(
         IEnumerable<ReadOnlyMemory<byte>> products, CancellationToken cancellation) =>
         SendAsync(HttpMethod.Put, "v1/products/bulk", "products", [.. products], cancellation);
@@ -55,7 +55,7 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
                 if (answer.StatusCode is not (HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
                     or HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout))
                 {
-                    throw new SetupException($"{http.BaseAddress}{path} refused the request: {problem}");
+                    throw new SetupException($"{http.BaseAddress}{path} rejected the request: {problem}");
                 }
 
                 asked = answer.Headers.RetryAfter is { } after
@@ -97,7 +97,7 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
             body[at++] = (byte)',';
         }
 
-        // The comma after the last item, if any, makes room for the end.
+        // Overwrite the trailing comma, if any.
         at -= items.Length > 0 ? 1 : 0;
         body[at++] = (byte)']';
         body[at++] = (byte)'}';
@@ -115,11 +115,11 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
             var results = (await JsonSerializer.DeserializeAsync<BatchAnswer>(body, _web, cancellation))?.Results ?? [];
             return results.Count == sent
                 ? results
-                : throw new SetupException($"{http.BaseAddress} gave {results.Count} verdicts for {sent} events.");
+                : throw new SetupException($"{http.BaseAddress} gave {results.Count} results for {sent} events.");
         }
         catch (JsonException broken)
         {
-            throw new SetupException($"{http.BaseAddress} gave an answer that is no list of verdicts.", broken);
+            throw new SetupException($"{http.BaseAddress} did not return a list of results.", broken);
         }
     }
 

@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Import.Sending;
 
-/// <summary>What a shop can use by what it has sent so far, what follows when, and which data is missing.</summary>
+/// <summary>
+/// Lists the features that a shop can use with its data so far, those that follow later, and the missing data.
+/// </summary>
 /// <remarks>Times and amounts are the services' defaults.</remarks>
 public static class ReadyUses
 {
@@ -38,8 +40,8 @@ public static class ReadyUses
         Trained,
     }
 
-    /// <summary>The trainers that the shop has sent data for, with their models.</summary>
-    /// <param name="summary">What <c>GET /v1/summary</c> of ingestion says.</param>
+    /// <summary>Returns the trainers for which the shop has data, with their models.</summary>
+    /// <param name="summary">The response of ingestion's <c>GET /v1/summary</c>.</param>
     public static IReadOnlyList<(string Trainer, string Model)> ModelsFor(JsonNode summary) =>
     [
         .. _uses.Where(use => HasData(use, summary)).Select(use => use.Trainer).OfType<string>().Distinct()
@@ -51,7 +53,7 @@ public static class ReadyUses
             })),
     ];
 
-    /// <param name="summary">What <c>GET /v1/summary</c> of ingestion says.</param>
+    /// <param name="summary">The response of ingestion's <c>GET /v1/summary</c>.</param>
     /// <param name="trained">The result of the first training, by model; null if it did not run.</param>
     public static IEnumerable<string> Of(JsonNode summary, IReadOnlyDictionary<string, string?>? trained = null)
     {
@@ -66,7 +68,7 @@ public static class ReadyUses
         [
             $"The shop can use now: {Names(stages[Stage.Now])}.",
             .. Listed("Follows by itself:", stages[Stage.Soon], use => use.When),
-            // Training's schedule only repeats what has a champion.
+            // Scheduled training only retrains models that have a champion.
             .. trained is null
                 ? Listed(
                     "Needs a model. If there is none yet, start a run with POST /v1/runs of training; later runs "
@@ -89,7 +91,7 @@ public static class ReadyUses
     private static IEnumerable<string> Listed(string title, IEnumerable<Use> uses, Func<Use, string> say) =>
         uses.Any() ? uses.Select(use => $"  {use.Name}: {say(use)}").Prepend(title) : [];
 
-    /// <summary>What a shop sends, and the kinds of events of which one is enough.</summary>
+    /// <summary>A type of data, and the event kinds of which any one provides it.</summary>
     private sealed record Data(string Name, params string[] Kinds);
 
     private sealed record Use(Stage Stage, string Name, Data? Needs, string When = "", string? Trainer = null);

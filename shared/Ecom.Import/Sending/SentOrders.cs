@@ -4,25 +4,25 @@ using Ecom.Import.Events;
 namespace Ecom.Import.Sending;
 
 /// <summary>
-/// What was sent from here, as pairs of hashes in <c>.local/imports/sent</c>: an order that comes again with other
-/// lines is told apart from one that is the same.
+/// Records what was sent as pairs of id and content hashes in <c>.local/imports/sent</c>, to distinguish changed orders
+/// from exact duplicates.
 /// </summary>
-/// <param name="folder">Where states of imports are kept.</param>
-/// <param name="address">Where events go: another system knows other orders.</param>
+/// <param name="folder">The folder that stores import states.</param>
+/// <param name="address">The target URL. Each target has its own records.</param>
 public sealed class SentOrders(string folder, string address)
 {
     private const int PairBytes = 2 * sizeof(ulong);
     private readonly string _path = Path.Combine(folder, "sent");
     private Dictionary<ulong, ulong>? _known;
 
-    /// <summary>Whether something was sent under this id before.</summary>
+    /// <summary>Returns whether an event with this id was sent before.</summary>
     public bool Knows(string id) => Known.ContainsKey(KeyOf(id));
 
-    /// <summary>Whether it was sent with another content.</summary>
+    /// <summary>Returns whether the event was sent before with different content.</summary>
     public bool HasChanged(PreparedEvent item) =>
         Known.TryGetValue(KeyOf(item.Id), out var content) && content != item.Content;
 
-    /// <summary>Remembers what was not known yet.</summary>
+    /// <summary>Records the ids that are not yet known.</summary>
     public void Add(IEnumerable<(string Id, ulong Content)> items)
     {
         var pairs = items.Select(item => (Key: KeyOf(item.Id), item.Content))

@@ -4,11 +4,13 @@ using Ecom.Import.Reading;
 
 namespace Ecom.Import.Sending;
 
-/// <summary>Sends a shop's files through the public API; interrupted, it goes on where it was.</summary>
+/// <summary>Imports a shop's files through the public API, and resumes after an interruption.</summary>
 /// <param name="gateway">Sends batches.</param>
 /// <param name="time">Clock.</param>
-/// <param name="stateFolder">Where states of imports are kept.</param>
-/// <param name="findKnown">Finds those of some products that the catalogue has; null: none are looked for.</param>
+/// <param name="stateFolder">The folder that stores import states.</param>
+/// <param name="findKnown">
+/// Returns the given products that are already in the catalogue; null to skip the lookup.
+/// </param>
 /// <param name="onSent">Called when everything has been sent, before the saved progress is deleted.</param>
 public sealed class ShopImport(
     IngestionGateway gateway, TimeProvider time, string stateFolder,
@@ -17,14 +19,14 @@ public sealed class ShopImport(
 {
     private readonly ShopSender _sender = new(gateway);
 
-    /// <summary>Reads, prepares and sends files without asking.</summary>
+    /// <summary>Reads, prepares and sends files without prompting.</summary>
     /// <param name="files">The files.</param>
-    /// <param name="address">Where the gateway sends to: an interrupted import is continued only there.</param>
-    /// <param name="shop">Holds for what the files leave open.</param>
+    /// <param name="address">The gateway's URL. An interrupted import is resumed only for the same URL.</param>
+    /// <param name="shop">The defaults for values that the files omit.</param>
     /// <param name="moveToPresent">Whether all dates move by whole weeks, so that the last is recent.</param>
-    /// <param name="progress">Called with the stage, events sent and events in all, after each batch.</param>
-    /// <param name="cancellation">Stops after the batches that are under way.</param>
-    /// <exception cref="SetupException">A file cannot be understood, or ingestion refuses.</exception>
+    /// <param name="progress">Receives the stage, the number of events sent and the total after each batch.</param>
+    /// <param name="cancellation">Stops after the batches in flight.</param>
+    /// <exception cref="SetupException">A file is not recognised, or ingestion rejects a request.</exception>
     public async Task<ImportReport> RunAsync(IReadOnlyList<string> files, Uri address, ShopSettings shop,
         bool moveToPresent, Action<string, int, int> progress, CancellationToken cancellation)
     {
@@ -33,7 +35,7 @@ public sealed class ShopImport(
             {
                 Zone = TimeZoneInfo.FindSystemTimeZoneById(shop.TimeZone),
                 ShopCurrency = shop.Currency,
-                // Events are known by their ids: written in another way, those of an earlier import would count twice.
+                // Events are deduplicated by id, so changing the id format would count earlier imports twice.
                 IdsAreNumbers = false,
             });
         reader.Read(files, [], rows => progress("Reading", rows, 0));
@@ -42,19 +44,19 @@ public sealed class ShopImport(
         return await SendAsync(files, history, address, shop.Currency, progress, cancellation);
     }
 
-    /// <summary>By how much dates move: as in the interrupted import of the same files, if there is one.</summary>
+    /// <summary>Returns the date shift, reusing that of an interrupted import of the same files.</summary>
     public TimeSpan FindShift(IReadOnlyList<string> files, Uri address, bool moveToPresent, HistoryReader reader) =>
         ImportState.Find(stateFolder, files, address.ToString())?.Shift
         ?? (moveToPresent && reader.FindLast() is { } last
             ? WeekShift.ToPresent(last, time.GetUtcNow()) : TimeSpan.Zero);
 
-    /// <summary>Sends what was prepared.</summary>
+    /// <summary>Sends a prepared history.</summary>
     /// <param name="files">The files.</param>
-    /// <param name="history">What they came to.</param>
-    /// <param name="address">Where the gateway sends to.</param>
-    /// <param name="shopCurrency">Currency of what states none.</param>
-    /// <param name="progress">Called with the stage, events sent and events in all.</param>
-    /// <param name="cancellation">Stops after the batches that are under way.</param>
+    /// <param name="history">The events read from the files.</param>
+    /// <param name="address">The gateway's URL.</param>
+    /// <param name="shopCurrency">The currency of amounts without one.</param>
+    /// <param name="progress">Receives the stage, the number of events sent and the total.</param>
+    /// <param name="cancellation">Stops after the batches in flight.</param>
     public async Task<ImportReport> SendAsync(IReadOnlyList<string> files, History history, Uri address,
         string shopCurrency, Action<string, int, int> progress, CancellationToken cancellation)
     {
@@ -98,7 +100,7 @@ public sealed class ShopImport(
         };
     }
 
-    // The tally is of all batches, also those sent before an interruption.
+    // The tally includes batches sent before an interruption.
     private async Task<Tally> SendEventsAsync(History history, ImportState state, SentOrders sentBefore,
         Action<string, int, int> progress, CancellationToken cancellation)
     {
@@ -132,7 +134,7 @@ public sealed class ShopImport(
         return tally;
     }
 
-    // A catalogue knows more of a product than an order does: only what came from orders is sent again.
+    // Catalogue data is more complete than order data, so orders only overwrite products that came from orders.
     private async Task<Tally> SendCatalogueAsync(
         History history, SentOrders sentBefore, CancellationToken cancellation)
     {

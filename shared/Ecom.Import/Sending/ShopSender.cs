@@ -5,10 +5,10 @@ namespace Ecom.Import.Sending;
 /// <summary>Sends a prepared shop: the catalogue first, then the events in order, a few requests at a time.</summary>
 public sealed class ShopSender(IngestionGateway gateway)
 {
-    /// <summary>More requests at once gain little: the server commits them together anyway.</summary>
+    /// <summary>Higher concurrency gains little, because the server commits concurrent requests together.</summary>
     public const int RequestsInFlight = 4;
 
-    /// <returns>Verdicts on the products.</returns>
+    /// <returns>The outcomes of the products.</returns>
     public async Task<Tally> SendProductsAsync(
         IEnumerable<ReadOnlyMemory<byte>> products, CancellationToken cancellation)
     {
@@ -28,7 +28,7 @@ public sealed class ShopSender(IngestionGateway gateway)
     /// <param name="events">All events.</param>
     /// <param name="done">Numbers of batches that were sent before.</param>
     /// <param name="finished">Called for each finished batch, one call at a time.</param>
-    /// <param name="cancellation">Stops between batches; what is under way is dropped.</param>
+    /// <param name="cancellation">Stops between batches. Batches in flight are abandoned.</param>
     public async Task SendEventsAsync(
         IEnumerable<PreparedEvent> events, IReadOnlySet<int> done, Action<SentBatch> finished,
         CancellationToken cancellation)
@@ -52,10 +52,10 @@ public sealed class ShopSender(IngestionGateway gateway)
     }
 }
 
-/// <summary>A batch and what the server said of each event in it.</summary>
+/// <summary>A batch and the server's result for each of its events.</summary>
 /// <param name="Number">Its number among all batches.</param>
-/// <param name="Events">What was sent.</param>
-/// <param name="Verdicts">The events with their verdicts.</param>
+/// <param name="Events">The events sent.</param>
+/// <param name="Verdicts">The events with their results.</param>
 public sealed record SentBatch(
     int Number, IReadOnlyList<PreparedEvent> Events, IReadOnlyList<(PreparedEvent Event, Verdict Verdict)> Verdicts)
 {
@@ -64,7 +64,7 @@ public sealed record SentBatch(
         var tally = new Tally();
         foreach (var (item, verdict) in Verdicts)
         {
-            // What follows from an order, such as its refund, brings no lines of its own.
+            // Events derived from an order, such as its refund, have no lines of their own.
             var isOwn = item.Lines > 0 || item.Rows.Count == 0;
             tally.Count(isOwn ? verdict : verdict with { RejectedLines = [] }, item.Lines);
         }

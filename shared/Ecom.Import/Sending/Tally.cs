@@ -1,13 +1,13 @@
 namespace Ecom.Import.Sending;
 
-/// <summary>Counts of verdicts, by event and by line of the file.</summary>
+/// <summary>Counts outcomes by event and by file line.</summary>
 public sealed record Tally
 {
     public int AcceptedEvents { get; set; }
 
     public int DuplicateEvents { get; set; }
 
-    /// <summary>Duplicates that have other lines than what was sent before.</summary>
+    /// <summary>The number of duplicates whose content differs from the earlier version.</summary>
     public int ChangedEvents { get; set; }
 
     /// <summary>Rejected events by reason.</summary>
@@ -15,7 +15,7 @@ public sealed record Tally
 
     public int AcceptedLines { get; set; }
 
-    /// <summary>Lines of events that the server had already.</summary>
+    /// <summary>The number of lines in duplicate events.</summary>
     public int DuplicateLines { get; set; }
 
     /// <summary>Rejected lines by reason, of accepted and of rejected events.</summary>
@@ -42,7 +42,7 @@ public sealed record Tally
                 var reason = verdict.Reason ?? "unknown";
                 Increase(RejectedEvents, reason, 1);
                 CountRejectedLines(verdict);
-                // Its other lines, if any, went with the event; for an event from no file nobody counts lines.
+                // The remaining lines are rejected with the event. Events that do not come from a file have no lines.
                 Increase(RejectedLines, reason, Math.Max(0, lines - verdict.RejectedLines.Count));
                 break;
         }

@@ -1,6 +1,6 @@
 namespace Ecom.Import.Sending;
 
-/// <summary>What ingestion says of one event or product.</summary>
+/// <summary>Ingestion's result for one event or product.</summary>
 public sealed record Verdict
 {
     public const string Accepted = "accepted";
@@ -10,21 +10,21 @@ public sealed record Verdict
     /// <summary>"accepted", "duplicate" or "rejected".</summary>
     public required string Status { get; init; }
 
-    /// <summary>Why it was rejected as a whole; null otherwise.</summary>
+    /// <summary>The reason why the entire item was rejected; null otherwise.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>What helps to correct it; may be null.</summary>
+    /// <summary>An optional hint for correcting it.</summary>
     public string? Detail { get; init; }
 
-    /// <summary>Lines that were refused, also those of an event that was refused as a whole.</summary>
+    /// <summary>The rejected lines, including those of an event that was rejected entirely.</summary>
     public IReadOnlyList<RejectedLine> RejectedLines { get; init; } = [];
 }
 
-/// <summary>A line that was refused.</summary>
+/// <summary>A rejected order line.</summary>
 public sealed record RejectedLine
 {
     public required string Reason { get; init; }
 
-    /// <summary>Where it stands in the event: <c>$.properties.products[3]</c> and a field of it.</summary>
+    /// <summary>The JSON path in the event, such as <c>$.properties.products[3]</c> or one of its fields.</summary>
     public string? Path { get; init; }
 }

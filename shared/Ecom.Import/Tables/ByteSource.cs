@@ -2,15 +2,15 @@ using System.IO.Compression;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Bytes that can be read again from their beginning: a file, or what is compressed in it.</summary>
-/// <param name="Name">What messages call it.</param>
-/// <param name="Open">Opens it at its beginning.</param>
+/// <summary>A source of bytes that can be reopened: a file or its decompressed content.</summary>
+/// <param name="Name">The name used in messages.</param>
+/// <param name="Open">Opens a stream at the beginning.</param>
 public sealed record ByteSource(string Name, Func<Stream> Open)
 {
     private const int TrailerBytes = 4;
     private static readonly byte[] _gzipStart = [0x1f, 0x8b, 0x08];
 
-    /// <summary>A file as it is.</summary>
+    /// <summary>Creates a source for a file.</summary>
     /// <exception cref="SetupException">There is no such file.</exception>
     public static ByteSource OfFile(string path)
     {
@@ -24,7 +24,7 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
             : throw new SetupException($"{path}: no such file.");
     }
 
-    /// <summary>The first bytes, as many as there are.</summary>
+    /// <summary>Reads the first bytes, up to the given count.</summary>
     public byte[] Start(int most)
     {
         using var bytes = Open();
@@ -35,8 +35,8 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
     /// <summary>Whether this is compressed by gzip.</summary>
     public bool IsGzip => Start(_gzipStart.Length).AsSpan().SequenceEqual(_gzipStart);
 
-    /// <summary>What is in it, if it is gzipped; else itself.</summary>
-    /// <exception cref="SetupException">The compressed data ends too early.</exception>
+    /// <summary>Returns the decompressed content of a gzip source, and any other source unchanged.</summary>
+    /// <exception cref="SetupException">The compressed data is truncated or damaged.</exception>
     public ByteSource Decompressed()
     {
         if (!IsGzip)
@@ -51,8 +51,8 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
                 $"{Name}: the file is incomplete, its compressed data ends too early. Download it again.");
     }
 
-    // A stream that is cut off is read like one that ends. A whole one says at its end how long its last part is, which
-    // is all of it unless somebody joined several.
+    // GZipStream does not report truncation. A complete file ends with the length of its last member, which is the
+    // total length unless several files were concatenated.
     private bool HoldsAll(long length)
     {
         using var bytes = Open();

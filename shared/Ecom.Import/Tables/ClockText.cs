@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Reads what follows a date: the time of day and its offset from UTC.</summary>
+/// <summary>Parses the time of day and the UTC offset that follow a date.</summary>
 public static class ClockText
 {
     private const long Million = 1_000_000;
@@ -73,7 +73,7 @@ public static class ClockText
         return true;
     }
 
-    // Takes the sign and the seconds behind it off a text.
+    // Consumes the separator and the seconds after it.
     private static bool TryReadSeconds(ref ReadOnlySpan<char> text, out double seconds)
     {
         var end = text[1..].IndexOfAnyExcept(_digitsAndSigns);
@@ -89,7 +89,7 @@ public static class ClockText
         return true;
     }
 
-    // Letters of "PM", "pm" or "p. m.", as Spanish spreadsheets write it; 0 if the text begins with something else.
+    // Returns the length of an AM/PM marker such as "PM", "pm" or the Spanish "p. m."; 0 if there is none.
     private static int HalfOfDay(ReadOnlySpan<char> text)
     {
         if (text is not ['a' or 'A' or 'p' or 'P', ..])

@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Currencies by the sign that stands next to an amount.</summary>
+/// <summary>Maps currency symbols to currency codes.</summary>
 public static class CurrencySign
 {
     private static readonly FrozenDictionary<string, string> _codes = new Dictionary<string, string>
@@ -14,7 +14,7 @@ public static class CurrencySign
         ["nz$"] = "NZD", ["hk$"] = "HKD", ["s$"] = "SGD", ["mx$"] = "MXN",
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
-    // Signs of several currencies. A dollar is an American one, unless the shop has another.
+    // Symbols shared by several currencies. "$" means USD unless the shop uses another dollar.
     private static readonly FrozenDictionary<string, string[]> _shared = new Dictionary<string, string[]>
     {
         ["$"] = ["USD", "CAD", "AUD", "NZD", "SGD", "HKD", "MXN", "ARS", "CLP", "COP", "TWD"],
@@ -23,15 +23,15 @@ public static class CurrencySign
         ["rs"] = ["INR", "PKR", "LKR", "NPR", "MUR"],
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The ISO 4217 code of a sign or code; the sign itself if several currencies have it.</summary>
+    /// <summary>Returns the ISO 4217 code of a symbol or code, or the symbol itself if it is ambiguous.</summary>
     public static string Code(string sign) =>
         _codes.GetValueOrDefault(sign) ?? (_shared.ContainsKey(sign.TrimEnd('.')) ? sign.TrimEnd('.') : sign)
             .ToUpperInvariant();
 
-    /// <summary>Whether a text is the code of a currency with a sign, or a sign that several have.</summary>
+    /// <summary>Returns whether a text is a known currency code or an ambiguous symbol.</summary>
     public static bool IsCurrency(string text) =>
         _codes.Values.Contains(text) || _shared.ContainsKey(text) || _shared.Values.Any(codes => codes.Contains(text));
 
-    /// <summary>Currencies with a sign; none if it stands for one alone.</summary>
+    /// <summary>Returns the currencies that share a symbol; none if it is unambiguous.</summary>
     public static IReadOnlyList<string> Sharing(string code) => _shared.GetValueOrDefault(code) ?? [];
 }

@@ -6,13 +6,13 @@ public readonly record struct DateNumbers(int First, int Second, int Third, bool
     private const int Months = 12;
     private const int LastYearOfThisCentury = 69;
 
-    /// <summary>Whether only the writer knows which number is the day.</summary>
+    /// <summary>Whether the order of day and month is ambiguous.</summary>
     public bool IsOpen => !BeginsWithYear && First <= Months && Second <= Months && First != Second;
 
     /// <summary>Reads a date at the beginning of a text.</summary>
     /// <param name="text">The text.</param>
     /// <param name="numbers">The three numbers.</param>
-    /// <param name="rest">What follows them.</param>
+    /// <param name="rest">The remaining text.</param>
     public static bool TryRead(ReadOnlySpan<char> text, out DateNumbers numbers, out ReadOnlySpan<char> rest)
     {
         numbers = default;
@@ -42,7 +42,7 @@ public readonly record struct DateNumbers(int First, int Second, int Third, bool
         return true;
     }
 
-    /// <summary>Takes the digits at the beginning off a text.</summary>
+    /// <summary>Consumes the leading digits of a text.</summary>
     public static bool TryNumber(ref ReadOnlySpan<char> text, out int number, out int digits)
     {
         (number, digits) = (0, 0);
@@ -55,7 +55,7 @@ public readonly record struct DateNumbers(int First, int Second, int Third, bool
         return digits > 0;
     }
 
-    /// <summary>The day; null if there is none such.</summary>
+    /// <summary>Returns the date; null if it is invalid.</summary>
     public DateTime? ToDate(DateOrder order)
     {
         var (year, month, day) = BeginsWithYear ? (First, Second, Third)

@@ -8,7 +8,7 @@ public static class FieldRows
     private const int FewestFields = 3;
     private const string Colons = "::";
 
-    /// <summary>The rows that are not blank, with their lines.</summary>
+    /// <summary>Returns the non-blank rows with their line numbers.</summary>
     public static IEnumerable<(int Line, string[] Fields)> Of(Table table)
     {
         var first = table.Head.FirstOrDefault(row => row.Any(field => field.Length > 0)) ?? [""];

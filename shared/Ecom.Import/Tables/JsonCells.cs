@@ -2,12 +2,12 @@ using System.Text.Json;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Lays a JSON object out as cells, each named by its path.</summary>
+/// <summary>Flattens a JSON object into cells named by their paths.</summary>
 public sealed class JsonCells
 {
     private const int DeepestLevel = 16;
 
-    // What is said once holds for every row; the objects of inner arrays stand below each other.
+    // Scalar values are repeated in every row, and each object of a nested array gets its own row.
     private readonly Dictionary<string, string> _once = new(StringComparer.Ordinal);
     private readonly List<Dictionary<string, string>> _rows = [];
 
@@ -15,7 +15,7 @@ public sealed class JsonCells
     {
     }
 
-    /// <summary>A row for each object of an inner array, or a single one.</summary>
+    /// <summary>Returns one row per object of a nested array, or a single row if there is no such array.</summary>
     public static IReadOnlyList<Dictionary<string, string>> Of(JsonElement item)
     {
         var cells = new JsonCells();

@@ -9,7 +9,7 @@ public sealed class JsonRowReader(IEnumerator<(int Line, JsonElement Item)> item
     private readonly Dictionary<string, int> _places = columns.Index()
         .DistinctBy(column => column.Item).ToDictionary(column => column.Item, column => column.Index);
 
-    // "params.*" holds all that lies inside "params", as a JSON object.
+    // The column "params.*" holds everything inside "params" as a JSON object.
     private readonly (int Index, string Item)[] _wholes =
         [.. columns.Index().Where(column => column.Item.EndsWith(".*", StringComparison.Ordinal))];
 

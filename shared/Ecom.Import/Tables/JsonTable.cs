@@ -4,18 +4,18 @@ using System.Text.Json;
 namespace Ecom.Import.Tables;
 
 /// <summary>
-/// JSON objects as rows: one object a line, an array of them, or an object that holds one array. What lies inside an
-/// object is a column too, named by its path, as <c>geo.country</c>.
+/// Reads JSON objects as rows: one object per line, an array of objects, or an object that wraps one array. Nested
+/// fields become columns named by their path, such as <c>geo.country</c>.
 /// </summary>
 /// <remarks>
-/// The objects of an inner array stand below each other: an order with three items has three rows, and each holds what
-/// is said of the order. Pairs of key and value become columns named by their key.
+/// Nested arrays expand into rows: an order with three items has three rows, each with the order's fields. Key-value
+/// pairs become columns named by their key.
 /// </remarks>
 public sealed class JsonTable : Table
 {
     private const int MostSampled = 500;
 
-    // An order has at least a number or a date besides these.
+    // The fields of a list wrapper. An order has at least an id or a date in addition to these.
     private static readonly HashSet<string> _aboutLists = new(
         ("total count offset limit page pages per_page pageSize page_size totalCount total_count totalPages "
             + "total_pages has_more hasMore next previous next_page object url success status code message").Split(' '),
@@ -65,7 +65,7 @@ public sealed class JsonTable : Table
         return (true, false);
     }
 
-    // A line that is not JSON is not an object either: it stays a row without fields, to be rejected by itself.
+    // A line with invalid JSON becomes a row without fields, so that only this row is rejected.
     private IEnumerable<(int Line, JsonElement Item)> Objects() =>
         (_isByLine ? ObjectsByLine() : ObjectsOfArray()).Select(one => (one.Line, WholeLetters.Of(one.Item)));
 
@@ -115,7 +115,7 @@ public sealed class JsonTable : Table
         }
     }
 
-    // An answer of an interface holds its list under a name, perhaps next to its length: {"total":2,"orders":[…]}.
+    // An API response wraps its list in a property, possibly with a count: {"total":2,"orders":[…]}.
     private static JsonElement? FindList(JsonElement item)
     {
         if (item.ValueKind != JsonValueKind.Object)

@@ -2,10 +2,11 @@ using System.Collections.Frozen;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Dates whose month is a word: "Mar 5, 2026", "05-Mrz-26", "5 de marzo de 2026".</summary>
+/// <summary>Parses dates with a month name: "Mar 5, 2026", "05-Mrz-26", "5 de marzo de 2026".</summary>
 public static class MonthNames
 {
-    // English, German, French, Spanish, Italian, Dutch, Polish and Portuguese, whole and short, without accents.
+    // Full and abbreviated names without accents in English, German, French, Spanish, Italian, Dutch, Polish and
+    // Portuguese.
     private static readonly string[] _months =
     [
         "jan january januar janner janvier janv enero ene gennaio gen januari styczen stycznia sty janeiro",
@@ -29,7 +30,7 @@ public static class MonthNames
     /// <summary>Reads a date at the beginning of a text.</summary>
     /// <param name="text">The text.</param>
     /// <param name="day">The day.</param>
-    /// <param name="rest">What follows, from its first digit: the time of day.</param>
+    /// <param name="rest">The remaining text from its first digit, which is the time of day.</param>
     public static bool TryRead(ReadOnlySpan<char> text, out DateTime day, out ReadOnlySpan<char> rest)
     {
         day = default;
@@ -45,7 +46,7 @@ public static class MonthNames
                     length++;
                 }
 
-                // Days of the week, "de", "th" and signs between say nothing.
+                // Weekdays, "de", "th" and punctuation are ignored.
                 month = length > 0 && _numbers.TryGetValue(PlainLetters.Of(rest[..length]), out var named)
                     ? named : month;
                 rest = rest[Math.Max(1, length)..];

@@ -1,6 +1,6 @@
 namespace Ecom.Import.Tables;
 
-/// <summary>Reads some columns of a table by their names, in any order and whatever form the file has.</summary>
+/// <summary>Reads selected columns of a table by name, regardless of column order and file format.</summary>
 public sealed class NamedColumns : IDisposable
 {
     private readonly TableReader _rows;
@@ -21,11 +21,11 @@ public sealed class NamedColumns : IDisposable
     /// <summary>Line of the row in the file.</summary>
     public int Line => _rows.Line;
 
-    /// <summary>A field by the place of its column among the names.</summary>
+    /// <summary>The value of a column, by its index in the list of names.</summary>
     public ReadOnlySpan<char> this[int name] => _rows[_places[name]];
 
     /// <param name="path">The file.</param>
-    /// <param name="names">Names of the columns; upper and lower case are alike.</param>
+    /// <param name="names">The column names, compared case-insensitively.</param>
     /// <exception cref="SetupException">The file is missing or damaged, or has no header with these names.</exception>
     public static NamedColumns Open(string path, IReadOnlyList<string> names)
     {
@@ -47,7 +47,7 @@ public sealed class NamedColumns : IDisposable
             + $"'{string.Join(", ", tables[0].Head[0])}'.");
     }
 
-    /// <summary>Goes to the next row that is not blank.</summary>
+    /// <summary>Advances to the next non-blank row.</summary>
     /// <exception cref="SetupException">The row ends before one of the columns.</exception>
     public bool Read()
     {
@@ -63,7 +63,7 @@ public sealed class NamedColumns : IDisposable
         return false;
     }
 
-    /// <summary>An error that names file and line.</summary>
+    /// <summary>Creates an error that includes the file name and line number.</summary>
     public SetupException Bad(string problem) => new($"{Table.Name} line {Line}: {problem}.");
 
     public void Dispose() => _rows.Dispose();

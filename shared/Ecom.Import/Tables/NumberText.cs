@@ -12,15 +12,15 @@ public static class NumberText
     private const string Signs = "-\u2212\u2013+() \u00a0\u202f";
     private const NumberStyles Plain = NumberStyles.Float;
 
-    // Signs of money that are letters and no code of ISO 4217.
+    // Alphabetic currency symbols that are not ISO 4217 codes.
     private static readonly HashSet<string> _units = new(
         ["kr", "kr.", "zł", "kč", "ft", "lei", "fr.", "fr", "tl", "rs", "rs.", "лв", "руб", "руб.", "eur", "euro", "r$",
             "a$", "c$", "us$", "au$", "ca$", "nz$", "hk$", "s$", "mx$"],
         StringComparer.OrdinalIgnoreCase);
 
     /// <param name="text">The field.</param>
-    /// <param name="point">What stands before the fraction: '.' or ','.</param>
-    /// <param name="number">The number; 0 if it is none.</param>
+    /// <param name="point">The decimal separator: '.' or ','.</param>
+    /// <param name="number">The number; 0 if parsing fails.</param>
     public static bool TryRead(ReadOnlySpan<char> text, char point, out decimal number)
     {
         if ((point == '.' || !text.ContainsAny('.', ','))
@@ -44,7 +44,7 @@ public static class NumberText
         return true;
     }
 
-    /// <summary>The same for measurements, which may be smaller, larger and longer than money. Always finite.</summary>
+    /// <summary>Parses a finite double, for measurements that exceed the range or precision of money.</summary>
     public static bool TryReadDouble(ReadOnlySpan<char> text, char point, out double number)
     {
         if (point == '.' && double.TryParse(text, Plain, CultureInfo.InvariantCulture, out number))
@@ -57,7 +57,7 @@ public static class NumberText
         return isNumber;
     }
 
-    // Digits with signs between their thousands.
+    // Parses digits with thousands separators.
     private static bool TryReadGrouped(ReadOnlySpan<char> text, char point, out decimal number)
     {
         number = 0;
@@ -90,11 +90,11 @@ public static class NumberText
     private static bool IsBetweenThousands(char letter) =>
         letter is '.' or ',' or ' ' or '\'' or '\u2019' or '\u00a0' or '\u202f' or '\u2009';
 
-    /// <summary>The currency or unit that stands next to a number; empty if there is none.</summary>
+    /// <summary>Returns the currency or unit next to a number; empty if there is none.</summary>
     public static ReadOnlySpan<char> UnitOf(ReadOnlySpan<char> text) =>
         TrySplit(text, out _, out var unit, out _) ? unit : [];
 
-    // "EUR 12.50", "12.50 €", "-$5.00", "($5.00)", "5.00-", "12,-": anything else next to a number makes it text.
+    // Accepts "EUR 12.50", "12.50 €", "-$5.00", "($5.00)", "5.00-" and "12,-". Any other surrounding text is rejected.
     private static bool TrySplit(
         ReadOnlySpan<char> text, out ReadOnlySpan<char> number, out ReadOnlySpan<char> unit, out bool isNegative)
     {
@@ -109,7 +109,7 @@ public static class NumberText
         var last = text.LastIndexOfAnyInRange('0', '9');
         var before = text[..first];
         var after = text[(last + 1)..];
-        // ".50" begins with its point, "Fr.5" does not.
+        // The point belongs to the number in ".50", but not in "Fr.5".
         first -= before is ['.' or ','] or [.., not (>= 'a' and <= 'z'), '.' or ','] ? 1 : 0;
         isNegative = before.ContainsAny('-', Minus, '(') || after.TrimStart() is ['-' or Minus, ..];
         before = text[..first].Trim(Signs);

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Words without what people leave out when they type: "Numéro d'ordre" and "numero dordre" are one.</summary>
+/// <summary>Folds text for matching, so that "Numéro d'ordre" equals "numero dordre".</summary>
 public static class PlainLetters
 {
     private static readonly FrozenDictionary<char, string> _marked = new (string Plain, string Marked)[]
@@ -13,7 +13,7 @@ public static class PlainLetters
         ("u", "ùúûüůű"), ("y", "ýÿ"), ("z", "źżž"),
     }.SelectMany(row => row.Marked.Select(letter => KeyValuePair.Create(letter, row.Plain))).ToFrozenDictionary();
 
-    /// <summary>The letters and digits of a text in lower case, without accents.</summary>
+    /// <summary>Returns the letters and digits of a text in lower case, without accents.</summary>
     public static string Of(ReadOnlySpan<char> text)
     {
         var plain = new StringBuilder(text.Length);

@@ -1,12 +1,13 @@
 namespace Ecom.Import.Tables;
 
-/// <summary>Numbers that a program wrote, with a point before the fraction.</summary>
+/// <summary>Formats machine-written numbers, which use a decimal point.</summary>
 public static class PlainNumber
 {
     private const int Thousand = 3;
 
     /// <summary>
-    /// The number so that nobody takes its point for one between thousands: 1.25 stays, 1.125 becomes 1.1250.
+    /// Pads a number so that its point cannot be mistaken for a thousands separator: 1.25 is unchanged, and 1.125
+    /// becomes 1.1250.
     /// </summary>
     public static string Of(string number) =>
         number.Length - number.IndexOf('.', StringComparison.Ordinal) == Thousand + 1

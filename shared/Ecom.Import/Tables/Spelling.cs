@@ -1,13 +1,13 @@
 namespace Ecom.Import.Tables;
 
-/// <summary>How a table writes numbers and dates, found from all values of its columns.</summary>
+/// <summary>Detects the number and date formats of a table from all values of its columns.</summary>
 /// <remarks>
-/// One value seldom tells: 1.250 is a thousand or one and a quarter, 05/03 is in March or in May. A column does, unless
-/// nothing in it is clear; then only the user knows.
+/// One value is rarely conclusive: 1.250 may be 1250 or 1.25, and 05/03 may be in March or May. A column usually is;
+/// otherwise the user must decide.
 /// </remarks>
 public sealed class Spelling
 {
-    // Fewer are slips, to be refused by themselves.
+    // Values in the other format below this share are treated as typos and rejected individually.
     private const double FewestShare = 0.1;
 
     private const int GroupDigits = 3;
@@ -18,40 +18,42 @@ public sealed class Spelling
     private int _monthFirst;
     private bool _hasOpenComma;
 
-    /// <summary>A number that may be read in two ways; null if there is none.</summary>
+    /// <summary>An example of an ambiguous number; null if there is none.</summary>
     public string? OpenNumber { get; private set; }
 
-    /// <summary>A date that may be read in two ways; null if there is none.</summary>
+    /// <summary>An example of an ambiguous date; null if there is none.</summary>
     public string? OpenDate { get; private set; }
 
-    /// <summary>Times that state their zone, of those seen.</summary>
+    /// <summary>The number of observed times that include a zone.</summary>
     public int Zoned { get; private set; }
 
     public int Times { get; private set; }
 
-    /// <summary>'.' or ',' before the fraction; null if only the writer knows.</summary>
+    /// <summary>The decimal separator, '.' or ','; null if it is ambiguous.</summary>
     public char? Point => Clear(_points, _commas) is { } isPoint ? isPoint ? '.' : ','
         : OpenNumber is null && _points == 0 ? '.' : null;
 
-    /// <summary>What stands first in a date; null if only the writer knows.</summary>
-    /// <remarks>Wherever a comma stands before the fraction, the day stands before the month.</remarks>
+    /// <summary>The order of day and month; null if it is ambiguous.</summary>
+    /// <remarks>Locales with a decimal comma put the day before the month.</remarks>
     public DateOrder? Dates => Clear(_dayFirst, _monthFirst) is { } isDay
         ? isDay ? DateOrder.DayFirst : DateOrder.MonthFirst
         : (OpenDate is null && _dayFirst == 0) || Clear(_points, _commas) == false ? DateOrder.DayFirst : null;
 
-    /// <summary>Whether some date can only begin with the day.</summary>
+    /// <summary>Whether at least one date is unambiguously day-first.</summary>
     public bool HasDayFirst => _dayFirst > 0;
 
-    /// <summary>The decimal sign where nobody can be asked.</summary>
+    /// <summary>Returns the decimal separator without prompting.</summary>
     /// <remarks>
-    /// Programs write 1.250 for one and a quarter; semicolons between fields are a sign of spreadsheets that do not.
+    /// Programs write 1.250 for one and a quarter, but semicolon-separated files come from spreadsheets that may not.
     /// </remarks>
-    /// <exception cref="SetupException">The numbers leave it open.</exception>
+    /// <exception cref="SetupException">The numbers are ambiguous.</exception>
     public char PointOf(Table table) =>
         Point is null && table is TextTable { Separator: ';' } ? throw Open(table.Name) : AssumePoint(table.Name, null);
 
-    /// <summary>The decimal sign; the point if nothing speaks against it, which is reported.</summary>
-    /// <exception cref="SetupException">Numbers with commas leave it open.</exception>
+    /// <summary>
+    /// Returns the decimal separator. Assumes a point if nothing contradicts it, and reports that assumption.
+    /// </summary>
+    /// <exception cref="SetupException">Numbers with commas make it ambiguous.</exception>
     public char AssumePoint(string file, Action<string>? report)
     {
         if (Point is { } clear)
@@ -68,8 +70,8 @@ public sealed class Spelling
         return '.';
     }
 
-    /// <summary>The order of dates where nobody can be asked.</summary>
-    /// <exception cref="SetupException">The dates leave it open.</exception>
+    /// <summary>Returns the date order without prompting.</summary>
+    /// <exception cref="SetupException">The dates are ambiguous.</exception>
     public DateOrder DatesOf(string file) => Dates ?? throw new SetupException($"{file}: " + (OpenDate is null
         ? "some dates begin with the day, others with the month."
         : $"{OpenDate} may begin with day or month.") + " Write times as 2018-04-01 00:00:31.");
@@ -90,7 +92,7 @@ public sealed class Spelling
         }
         else if (text.IndexOf(text[at]) != at)
         {
-            // What stands there twice stands between thousands.
+            // A character that occurs twice is a thousands separator.
             Count(!isPoint);
         }
         else if (DigitsAfter(text, at) == GroupDigits && !text.ContainsAny('e', 'E')

@@ -3,31 +3,31 @@ namespace Ecom.Import.Tables;
 /// <summary>Rows and columns of a file: delimited text, a sheet of a workbook, JSON or XML.</summary>
 public abstract class Table
 {
-    /// <summary>Rows in which the header is looked for.</summary>
+    /// <summary>The number of rows that are searched for the header.</summary>
     public const int HeadRows = 30;
 
-    /// <summary>What messages call it.</summary>
+    /// <summary>The name used in messages.</summary>
     public required string Name { get; init; }
 
     /// <summary>When its file was last written.</summary>
     public DateTimeOffset ModifiedAt { get; set; }
 
-    /// <summary>How it is written, for people: "UTF-8", "cp1252, semicolons".</summary>
+    /// <summary>A description of the format, such as "UTF-8" or "cp1252, semicolons".</summary>
     public abstract string Form { get; }
 
-    /// <summary>Whether some letters are of another encoding than the rest, and read as U+FFFD.</summary>
+    /// <summary>Whether some characters have a different encoding from the rest and are read as U+FFFD.</summary>
     public virtual bool HasBrokenLetters => false;
 
-    /// <summary>The first rows as they stand; the header is among them.</summary>
+    /// <summary>The first raw rows, which include the header.</summary>
     public abstract IReadOnlyList<string[]> Head { get; }
 
-    /// <summary>Reads the rows from the first one, the header and what stands above it included.</summary>
+    /// <summary>Opens a reader for all rows, including the header and any rows above it.</summary>
     /// <param name="columns">
-    /// Names of the columns in the order of the fields; only what has no order of its own, as JSON, looks at them.
+    /// The column names in field order. Only formats without a column order, such as JSON, use them.
     /// </param>
     public abstract TableReader Open(IReadOnlyList<string> columns);
 
-    /// <summary>The first rows that a reader gives.</summary>
+    /// <summary>Reads the first rows and disposes the reader.</summary>
     protected static List<string[]> ReadHead(TableReader reader)
     {
         using (reader)
@@ -49,16 +49,16 @@ public abstract class TableReader : IDisposable
     /// <summary>Line of the row in its file, from 1; in workbooks and JSON arrays its number.</summary>
     public int Line { get; protected set; }
 
-    /// <summary>Why the row as a whole cannot be read; null if it can.</summary>
+    /// <summary>The reason why the row is unreadable; null if it is readable.</summary>
     public string? Fault { get; protected set; }
 
-    /// <summary>Fields of this row.</summary>
+    /// <summary>The number of fields in this row.</summary>
     public abstract int Count { get; }
 
-    /// <summary>A field without quotes and without blanks around it; empty if the row ends before it.</summary>
+    /// <summary>The unquoted, trimmed value of a column; empty if the row is shorter.</summary>
     public abstract ReadOnlySpan<char> this[int column] { get; }
 
-    /// <summary>Whether nothing stands in the row.</summary>
+    /// <summary>Whether all fields are empty.</summary>
     public bool IsBlank
     {
         get
@@ -75,13 +75,13 @@ public abstract class TableReader : IDisposable
         }
     }
 
-    /// <summary>Goes to the next row.</summary>
+    /// <summary>Advances to the next row.</summary>
     public abstract bool Read();
 
     public abstract void Dispose();
 }
 
-/// <summary>A reader whose rows are made of texts.</summary>
+/// <summary>A reader whose rows are string arrays.</summary>
 public abstract class CellReader : TableReader
 {
     protected string?[] Cells { get; set; } = [];

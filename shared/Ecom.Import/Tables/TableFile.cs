@@ -3,13 +3,13 @@ using System.Text;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Finds the tables of a file, whatever it is: text, JSON, XML, workbook, compressed, or an archive.</summary>
+/// <summary>Opens the tables in a text, JSON, XML, workbook, compressed or archive file.</summary>
 public static class TableFile
 {
     private const int StartBytes = 1024;
     private const int DeepestArchive = 2;
 
-    // By their first bytes: what is no table, and what to do about it.
+    // The signatures of unsupported formats, with advice for each.
     private static readonly (string Start, string Kind)[] _others =
     [
         ("%PDF", "a PDF document; export the list as CSV or Excel"),
@@ -29,8 +29,8 @@ public static class TableFile
 
     /// <summary>The tables in a file: one, or those of a workbook's sheets or of an archive's files.</summary>
     /// <param name="path">The file.</param>
-    /// <param name="encoding">Encoding of text, if it is stated.</param>
-    /// <exception cref="SetupException">There is none, or something is wrong; the message says what.</exception>
+    /// <param name="encoding">The text encoding; null to detect it.</param>
+    /// <exception cref="SetupException">The file has no table or cannot be read.</exception>
     public static IReadOnlyList<Table> Open(string path, string? encoding = null)
     {
         try
@@ -80,7 +80,7 @@ public static class TableFile
             return WorkbookTable.Sheets(source);
         }
 
-        // Marks of encodings and the zeros of wide letters do not matter for what kind of text it is.
+        // Ignore byte order marks and UTF-16 zero bytes when detecting the format.
         var text = letters.Replace("\0", "", StringComparison.Ordinal).TrimStart(_marks);
         return text switch
         {
@@ -126,13 +126,13 @@ public static class TableFile
             : throw new SetupException($"{source.Name}: the archive holds no file.");
     }
 
-    // Folders, what a Mac adds, and texts that explain the data.
+    // Excludes folders, macOS metadata and readme files.
     private static bool IsData(string entry) =>
         !entry.EndsWith('/') && !entry.StartsWith("__MACOSX/", StringComparison.Ordinal)
         && !Path.GetFileName(entry).StartsWith('.')
         && !Path.GetFileNameWithoutExtension(entry).Contains("readme", StringComparison.OrdinalIgnoreCase);
 
-    // Archives and workbooks are read from their end: one that lies in an archive is unpacked first.
+    // Archives and workbooks are read from their end, so a nested one is first extracted into memory.
     private static ByteSource Seekable(ByteSource source)
     {
         using var bytes = source.Open();

@@ -2,37 +2,40 @@ using System.Text;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>How the letters of a text file are stored, found by trying strictly.</summary>
+/// <summary>The encoding of a text file, detected by strict trial decoding.</summary>
 /// <param name="Encoding">Decodes the whole file.</param>
-/// <param name="Name">What people call it.</param>
-/// <param name="IsBroken">A few bytes are of another encoding: they become U+FFFD.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="IsBroken">Whether a few bytes have a different encoding. They become U+FFFD.</param>
 public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken = false)
 {
     private const int SampleBytes = 4096;
 
-    // In a text with more whole letters than broken ones for each of these, the broken ones are slips.
+    // A text with more than this many valid characters per invalid one is still treated as UTF-8.
     private const int WholeForEachSlip = 3;
 
-    // Western words have seldom three accented letters in a row; other alphabets, read so, have nothing else.
+    // Western words rarely have three accented letters in a row, but other alphabets decoded as cp1252 consist of such
+    // runs.
     private const int LongestAccented = 2;
     private const int PlainForEachLong = 2;
 
-    // Positions that Windows' western code page leaves empty.
+    // Bytes that are unassigned in cp1252.
     private static readonly byte[] _emptyInWestern = [0x81, 0x8d, 0x8f, 0x90, 0x9d];
 
-    // ‚ ƒ „ † ‡ ˆ ‰ ‹ ˜ ›: hardly in any western text. In Japanese and Chinese code pages letters begin with them.
+    // ‚ ƒ „ † ‡ ˆ ‰ ‹ ˜ › are rare in Western text, but are lead bytes in Japanese and Chinese code pages.
     private static readonly byte[] _rareInWestern = [0x82, 0x83, 0x84, 0x86, 0x87, 0x88, 0x89, 0x8b, 0x98, 0x9b];
     private const int OtherForEachRare = 4;
     private static readonly TextEncoding _utf8 = new(Encoding.UTF8, "UTF-8");
 
     static TextEncoding() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
-    /// <summary>The text from its beginning, without a byte-order mark.</summary>
+    /// <summary>Opens the text, skipping any byte order mark.</summary>
     public StreamReader Read(ByteSource source) =>
         new(source.Open(), Encoding, detectEncodingFromByteOrderMarks: true, bufferSize: 1 << 16);
 
-    /// <summary>The stated encoding; else what the mark says, UTF-8, UTF-16, or at last Windows' western one.</summary>
-    /// <exception cref="SetupException">It is none of these, or no encoding has the stated name.</exception>
+    /// <summary>
+    /// Returns the given encoding, or else detects it from the byte order mark or as UTF-8, UTF-16 or cp1252.
+    /// </summary>
+    /// <exception cref="SetupException">The encoding cannot be detected, or the given name is unknown.</exception>
     public static TextEncoding Of(ByteSource source, string? stated = null)
     {
         if (stated is not null)
@@ -50,7 +53,7 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
             : whole > WholeForEachSlip * broken ? _utf8 with { IsBroken = true }
             : isWestern ? Named("cp1252")
             : throw new SetupException(
-                $"{source.Name}: the text is neither UTF-8 nor UTF-16, and as cp1252 it makes no words. "
+                $"{source.Name}: the text is neither UTF-8 nor UTF-16, and it does not look like cp1252. "
                 + "Say what it is, such as --encoding windows-1251.");
     }
 
@@ -83,7 +86,7 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
         catch (Exception unknown) when (unknown is ArgumentException or NotSupportedException)
         {
             throw new SetupException(
-                $"--encoding {name} is no encoding. There are utf-8, utf-16, windows-1252, windows-1251, shift_jis, "
+                $"--encoding {name} is not an encoding. Use utf-8, utf-16, windows-1252, windows-1251, shift_jis, "
                 + "gb18030, big5, euc-kr and others.",
                 unknown);
         }
@@ -95,7 +98,7 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
         return zeros * 3 > start.Length && zeros > 1;
     }
 
-    // Letters beyond ASCII that are whole in UTF-8, bytes that are none, and whether the latter are letters of Windows.
+    // Counts valid non-ASCII UTF-8 characters and invalid sequences, and checks whether the latter look like cp1252.
     private static (long Whole, long Broken, bool IsWestern) CountLetters(ByteSource source)
     {
         using var bytes = source.Open();
@@ -132,7 +135,7 @@ public sealed record TextEncoding(Encoding Encoding, string Name, bool IsBroken 
                 return (whole, broken, isWestern);
             }
 
-            // A letter may lie across the end of the buffer.
+            // A character may span the end of the buffer.
             kept = rest.IndexOfAnyExceptInRange((byte)0, (byte)0x7f) < 0 ? 0 : rest.Length;
             rest[^kept..].CopyTo(buffer);
         }

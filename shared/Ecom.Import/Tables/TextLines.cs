@@ -1,9 +1,9 @@
 namespace Ecom.Import.Tables;
 
-/// <summary>The lines of a text file, plain or gzipped, for files that are no tables.</summary>
+/// <summary>Reads the lines of a plain or gzipped text file that is not a table.</summary>
 public static class TextLines
 {
-    /// <summary>Lines that are not blank, with their numbers from 1.</summary>
+    /// <summary>Returns the non-blank lines with their one-based numbers.</summary>
     /// <exception cref="SetupException">The file is missing, incomplete, or of an unknown encoding.</exception>
     public static IEnumerable<(int Number, string Text)> Read(string path)
     {
@@ -11,7 +11,7 @@ public static class TextLines
         return Read(source, TextEncoding.Of(source));
     }
 
-    /// <summary>The same of bytes whose encoding is known.</summary>
+    /// <summary>Returns the non-blank lines of a source with a known encoding.</summary>
     public static IEnumerable<(int Number, string Text)> Read(ByteSource source, TextEncoding encoding)
     {
         using var text = encoding.Read(source);

@@ -2,7 +2,7 @@ using Sylvan.Data.Csv;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Text whose fields are separated by commas, semicolons, tabs or bars, as its first lines show.</summary>
+/// <summary>Delimited text. The separator (comma, semicolon, tab or bar) is detected from the first lines.</summary>
 public sealed class TextTable : Table
 {
     private const int SampleLetters = 1 << 18;
@@ -31,7 +31,7 @@ public sealed class TextTable : Table
             _separator = _separators.MaxBy(one => Evenness(sample, one.Sign, isWhole));
         }
 
-        // Programs that write tabs often write quotation marks as they are.
+        // Tab-separated files often contain unescaped quotation marks.
         _hasQuotes = _separator.Sign != '\t' || QuotesFields(sample);
         Head = ReadHead(Open([]));
     }
@@ -39,10 +39,10 @@ public sealed class TextTable : Table
     /// <summary>The supported field separators, in order of preference.</summary>
     public static IEnumerable<char> Separators => _separators.Select(separator => separator.Sign);
 
-    /// <summary>What stands between fields.</summary>
+    /// <summary>The field separator.</summary>
     public char Separator => _separator.Sign;
 
-    /// <summary>The lines as they stand, without blank ones.</summary>
+    /// <summary>The raw non-blank lines.</summary>
     public IEnumerable<(int Number, string Text)> Lines => TextLines.Read(_source, _encoding);
 
     public override string Form => _separator.Sign == ',' ? _encoding.Name : $"{_encoding.Name}, {_separator.Name}";
@@ -65,13 +65,13 @@ public sealed class TextTable : Table
             HasHeaders = false,
             Delimiter = separator,
             Quote = hasQuotes ? '"' : '\0',
-            // Numbers of orders begin with the sign that the library takes for a comment.
+            // Order numbers may start with '#', which the library treats as a comment by default.
             Comment = '\0',
             CsvStyle = CsvStyle.Lax,
             MaxBufferSize = maxRowLength,
         });
 
-    // Many columns, and the same number in most rows.
+    // Scores a separator higher if it gives many columns and the same count in most rows.
     private static double Evenness(string sample, char separator, bool isWhole)
     {
         using var csv = Read(new StringReader(sample), separator);

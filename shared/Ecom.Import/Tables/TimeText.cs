@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>What stands first in a date such as 05/03/2026.</summary>
+/// <summary>The order of day and month in a date such as 05/03/2026.</summary>
 public enum DateOrder
 {
     DayFirst,
@@ -11,8 +11,8 @@ public enum DateOrder
 }
 
 /// <summary>
-/// Reads times as programs and people write them: ISO 8601, 05.03.2026 10:15, 3/5/26 9:05 PM, seconds since 1970 and
-/// smaller units, a spreadsheet's number of days, and months by name.
+/// Parses times: ISO 8601, 05.03.2026 10:15, 3/5/26 9:05 PM, Unix time in seconds or smaller units, spreadsheet serial
+/// dates, and dates with month names.
 /// </summary>
 public static class TimeText
 {
@@ -25,8 +25,8 @@ public static class TimeText
         TimeZoneInfo.CreateCustomTimeZone("elsewhere", TimeSpan.FromHours(5), null, null);
 
     /// <param name="text">The field.</param>
-    /// <param name="order">What a date of three short numbers means.</param>
-    /// <param name="zone">Zone of times that state none.</param>
+    /// <param name="order">The order of day and month in numeric dates.</param>
+    /// <param name="zone">The time zone of times without one.</param>
     /// <param name="time">The time.</param>
     public static bool TryRead(ReadOnlySpan<char> text, DateOrder order, TimeZoneInfo zone, out DateTimeOffset time)
     {
@@ -48,7 +48,7 @@ public static class TimeText
             || TryReadNamed(text, zone, out time);
     }
 
-    /// <summary>Whether the text says from which zone its time is.</summary>
+    /// <summary>Returns whether the text includes a time zone.</summary>
     public static bool StatesZone(ReadOnlySpan<char> text) =>
         DateNumbers.TryRead(text.Trim(), out _, out var rest)
             ? ClockText.TryRead(rest, out _, out var stated) && !stated.IsEmpty
@@ -75,7 +75,7 @@ public static class TimeText
         return isPlace;
     }
 
-    // 20260311, 20260311091502, seconds since 1970 or thousandths and so on of them, days of a spreadsheet.
+    // Parses 20260311, 20260311091502, Unix time from seconds to nanoseconds, and spreadsheet serial dates.
     private static bool TryReadCount(ReadOnlySpan<char> text, TimeZoneInfo zone, out DateTimeOffset time)
     {
         time = default;
@@ -115,7 +115,7 @@ public static class TimeText
     private static bool TryReadNamed(ReadOnlySpan<char> text, TimeZoneInfo zone, out DateTimeOffset time)
     {
         time = default;
-        // "10:15 PM" alone would be a time of today.
+        // Require a word, or "10:15 PM" alone would be parsed as a time today.
         return HasWord(text)
             && DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var named)
             && TryPlace(named, named.Kind == DateTimeKind.Utc ? "UTC" : default(ReadOnlySpan<char>), zone, out time);

@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace Ecom.Import.Tables;
 
 /// <summary>
-/// Programs that shorten a text may cut an emoji in two. JSON can hold the half that is left, but .NET refuses to read
-/// it: it becomes the replacement character.
+/// Replaces unpaired surrogates in JSON with U+FFFD. They occur when a program truncates text in the middle of an
+/// emoji, and .NET cannot read them.
 /// </summary>
 public static partial class WholeLetters
 {
@@ -19,7 +19,7 @@ public static partial class WholeLetters
             ? JsonElement.Parse(OfJson(item.GetRawText()))
             : item;
 
-    // An escaped backslash, a whole pair, or half of one.
+    // Matches an escaped backslash, a surrogate pair or an unpaired surrogate.
     [GeneratedRegex(@"\\\\|\\ud[89ab]..\\ud[c-f]..|(?<half>\\ud[89a-f]..)", RegexOptions.IgnoreCase)]
     private static partial Regex Escapes();
 }

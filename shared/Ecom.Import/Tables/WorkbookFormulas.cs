@@ -3,12 +3,12 @@ using System.Xml;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Looks in the XML of a workbook for formulas without a stored value.</summary>
+/// <summary>Checks the XML of a workbook for formulas without a stored value.</summary>
 public static class WorkbookFormulas
 {
     private const int MostCheckedCells = 5_000;
 
-    // Programs that write workbooks without a spreadsheet's help leave formulas without their results.
+    // Libraries that generate workbooks often write formulas without their results.
     public static void RequireValues(ByteSource source)
     {
         using var bytes = source.Open();

@@ -4,13 +4,13 @@ using ExcelDataReader;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>A visible sheet of an Excel workbook. Formulas count by the values that are stored with them.</summary>
+/// <summary>A visible sheet of an Excel workbook. Formulas are read as their stored values.</summary>
 public sealed class WorkbookTable : Table
 {
     private readonly ByteSource _source;
     private readonly int _sheet;
 
-    // The library reads a sheet once through when it opens it: whoever asks for the rows first goes on with this one.
+    // The library scans a sheet when it opens it, so the first caller reuses this open reader.
     private IExcelDataReader? _begun;
 
     private WorkbookTable(ByteSource source, int sheet, IExcelDataReader workbook)
@@ -30,8 +30,8 @@ public sealed class WorkbookTable : Table
 
     public override IReadOnlyList<string[]> Head { get; }
 
-    /// <summary>The sheets of a workbook that hold anything.</summary>
-    /// <param name="source">A source whose stream can be positioned.</param>
+    /// <summary>Returns the non-empty sheets of a workbook.</summary>
+    /// <param name="source">A source with a seekable stream.</param>
     /// <exception cref="SetupException">It is damaged or protected, or a formula has no value.</exception>
     public static IReadOnlyList<Table> Sheets(ByteSource source)
     {

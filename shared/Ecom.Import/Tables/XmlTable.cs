@@ -32,7 +32,7 @@ public sealed class XmlTable : Table
     private IEnumerable<(int Line, XElement Item)> Items()
     {
         using var bytes = _source.Open();
-        // What a document type declares is not looked at: it may refer to other files and grow without end.
+        // Ignore the DTD, because it could reference other files or expand without limit.
         using var xml = XmlReader.Create(bytes, new XmlReaderSettings
         {
             DtdProcessing = DtdProcessing.Ignore,
@@ -70,7 +70,8 @@ public sealed class XmlTable : Table
         }
     }
 
-    // Attributes and elements are members alike; of repeated texts the first counts, repeated objects are rows.
+    // Attributes and elements both become fields. Of repeated text elements the first is used, and repeated objects
+    // become rows.
     private static IReadOnlyList<Dictionary<string, string>> Rows(XElement item) =>
         JsonCells.Of(JsonSerializer.SerializeToElement(ObjectOf(item)));
 

@@ -35,7 +35,7 @@ public static class ZoneNames
 
     private static readonly ConcurrentDictionary<string, TimeZoneInfo> _found = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The zone of a name; null if there is none such.</summary>
+    /// <summary>Returns the time zone with a name; null if it is unknown.</summary>
     public static TimeZoneInfo? Find(ReadOnlySpan<char> name)
     {
         if (name.Length is 0 or > LongestName || !char.IsLetter(name[0]))

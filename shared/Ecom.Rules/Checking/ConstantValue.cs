@@ -2,12 +2,12 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Checking;
 
-/// <summary>What is known of a number without looking at any feature.</summary>
+/// <summary>Analyses numeric expressions without evaluating any feature.</summary>
 internal static class ConstantValue
 {
     /// <summary>
-    /// Whether a number is always zero, or becomes the constant zero on one of its ways: <c>2 - 2</c>,
-    /// <c>amount * 0</c>, <c>amount - amount</c>, <c>coalesce(amount, 0)</c>, <c>max(amount, 0)</c>.
+    /// Returns whether an expression is always zero or yields the constant zero on some path, such as <c>2 - 2</c>,
+    /// <c>amount * 0</c>, <c>amount - amount</c>, <c>coalesce(amount, 0)</c> or <c>max(amount, 0)</c>.
     /// </summary>
     public static bool CanBeZero(Expression number) => Of(number) == 0 || number switch
     {
@@ -23,7 +23,7 @@ internal static class ConstantValue
         _ => false,
     };
 
-    /// <summary>The number that it always is; null if it depends on features, or is missing.</summary>
+    /// <summary>Returns the constant value of an expression, or null if it depends on features or is missing.</summary>
     public static double? Of(Expression number) => number switch
     {
         NumberLiteral literal => literal.Value,

@@ -3,36 +3,36 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Checking;
 
-/// <summary>What a value can be.</summary>
+/// <summary>The type of a value in a rule.</summary>
 public enum RuleType
 {
-    /// <summary>A 64-bit floating point number, finite.</summary>
+    /// <summary>A finite 64-bit floating-point number.</summary>
     Number,
 
-    /// <summary>A text, compared character by character, case and all.</summary>
+    /// <summary>A string, compared ordinally and case-sensitively.</summary>
     Text,
 
     /// <summary>True or false.</summary>
     Boolean,
 }
 
-/// <summary>A feature as rules see it.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Type">What its values are.</param>
+/// <summary>A feature that rules can use.</summary>
+/// <param name="Name">The feature name.</param>
+/// <param name="Type">The type of its values.</param>
 /// <param name="Slot">
-/// Where its value stands: in <see cref="Evaluation.FeatureVector.Texts"/> for texts, else in
+/// The index of its value: in <see cref="Evaluation.FeatureVector.Texts"/> for text, otherwise in
 /// <see cref="Evaluation.FeatureVector.Numbers"/>.
 /// </param>
 public readonly record struct FeatureSlot(string Name, RuleType Type, int Slot);
 
-/// <summary>The features that rules can name, with their types: given by the host.</summary>
+/// <summary>The features that rules can use and their types, as provided by the host.</summary>
 public sealed class FeatureSchema
 {
     private readonly FrozenDictionary<string, FeatureSlot> _byName;
 
     /// <param name="features">
-    /// Names, or the text of a <see cref="Measure"/>, and types; the order gives the slots. Throws for a name that
-    /// rules cannot write, or one given twice.
+    /// The feature names (or the text of a <see cref="Measure"/>) and types. Their order determines the slots. An
+    /// invalid or duplicate name throws an exception.
     /// </param>
     public FeatureSchema(IEnumerable<KeyValuePair<string, RuleType>> features)
     {
@@ -42,7 +42,7 @@ public sealed class FeatureSchema
         {
             if (!Parser.IsFeatureName(name) && !Measure.IsName(name))
             {
-                throw new ArgumentException($"Rules cannot write the name '{name}'.", nameof(features));
+                throw new ArgumentException($"'{name}' is not a valid feature name.", nameof(features));
             }
 
             slots.Add(new FeatureSlot(name, type, type == RuleType.Text ? TextCount++ : NumberCount++));
@@ -55,19 +55,19 @@ public sealed class FeatureSchema
     /// <summary>All features, in the order given.</summary>
     public IReadOnlyList<FeatureSlot> Features { get; }
 
-    /// <summary>Slots of numbers and booleans.</summary>
+    /// <summary>The number of slots for numbers and booleans.</summary>
     public int NumberCount { get; }
 
-    /// <summary>Slots of texts.</summary>
+    /// <summary>The number of slots for text.</summary>
     public int TextCount { get; }
 
-    /// <summary>A feature by its name; null if there is none.</summary>
+    /// <summary>Returns the feature with the given name, or null if there is none.</summary>
     public FeatureSlot? Find(string name) => _byName.TryGetValue(name, out var slot) ? slot : null;
 
-    /// <summary>The feature that a call stands for; null if it is a function.</summary>
+    /// <summary>Returns the feature that a call refers to, or null if it is a function call.</summary>
     internal FeatureSlot? Find(Call call) => Measure.Read(call) is { } measure ? Find(measure.Feature) : null;
 
-    /// <summary>The name that is nearest to a misspelt one; null if none is near.</summary>
+    /// <summary>Returns the feature name closest to a misspelt one, or null if none is close.</summary>
     public string? Nearest(string name)
     {
         var nearest = Features
@@ -77,7 +77,7 @@ public sealed class FeatureSchema
         return nearest.Distance <= Math.Max(2, name.Length / 4) ? nearest.Name : null;
     }
 
-    // Levenshtein's distance in one row.
+    // The Levenshtein distance, computed with a single row.
     private static int Distance(string one, string other)
     {
         var row = new int[other.Length + 1];

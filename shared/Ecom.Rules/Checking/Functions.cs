@@ -1,34 +1,34 @@
 namespace Ecom.Rules.Checking;
 
-/// <summary>How many arguments a function takes, of which types.</summary>
+/// <summary>The number and types of a function's arguments, and its result type.</summary>
 internal enum Signature
 {
-    /// <summary>One number, to a number.</summary>
+    /// <summary>Takes one number and returns a number.</summary>
     Number,
 
-    /// <summary>Two numbers or more, to a number.</summary>
+    /// <summary>Takes two or more numbers and returns a number.</summary>
     Numbers,
 
-    /// <summary>A text, to a number.</summary>
+    /// <summary>Takes a text and returns a number.</summary>
     TextToNumber,
 
-    /// <summary>Two texts, to a boolean.</summary>
+    /// <summary>Takes two texts and returns a boolean.</summary>
     Texts,
 
-    /// <summary>Anything, to a boolean.</summary>
+    /// <summary>Takes a value of any type and returns a boolean.</summary>
     Anything,
 
-    /// <summary>Two values or more of one type, to that type.</summary>
+    /// <summary>Takes two or more values of one type and returns that type.</summary>
     Alike,
 
-    /// <summary>A condition and two values of one type, to that type.</summary>
+    /// <summary>Takes a condition and two values of one type, and returns that type.</summary>
     Choice,
 }
 
 /// <summary>A function that rules can call.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Signature">What it takes and gives.</param>
-/// <param name="Cost">What calling it costs, without its arguments.</param>
+/// <param name="Name">The function name.</param>
+/// <param name="Signature">The argument and result types.</param>
+/// <param name="Cost">The cost of a call, excluding its arguments.</param>
 internal sealed record Function(string Name, Signature Signature, int Cost)
 {
     private static readonly Dictionary<string, Function> _all = new[]

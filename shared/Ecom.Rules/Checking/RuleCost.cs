@@ -2,16 +2,16 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Checking;
 
-/// <summary>What judging a rule can cost at most, known before it ever runs.</summary>
-/// <param name="Nodes">Parts of the tree.</param>
-/// <param name="Depth">Parts within one another, at most.</param>
+/// <summary>The maximum cost of evaluating a rule, computed before it runs.</summary>
+/// <param name="Nodes">The number of nodes in the expression tree.</param>
+/// <param name="Depth">The maximum nesting depth.</param>
 /// <param name="Cost">
-/// Sum over all parts: 1, but 0 for literals, 4 for a look into items, 10 into a list, and for a function its own;
-/// <c>contains</c>, the dearest, 20.
+/// The sum of the costs of all nodes. A node costs 1, except for literals (0), membership in items (4), membership in a
+/// list (10) and functions, which have their own cost (at most 20, for <c>contains</c>).
 /// </param>
 public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
 {
-    /// <summary>Measures a tree.</summary>
+    /// <summary>Computes the cost of an expression tree.</summary>
     public static RuleCost Of(Expression expression)
     {
         ArgumentNullException.ThrowIfNull(expression);
@@ -33,7 +33,7 @@ public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
         return total with { Depth = total.Depth + 1 };
     }
 
-    /// <summary>What is too much, at the whole rule's place; empty if nothing.</summary>
+    /// <summary>Returns a diagnostic spanning the entire rule for each limit that is exceeded.</summary>
     internal IEnumerable<Diagnostic> Excesses(RuleLimits limits, SourceSpan whole)
     {
         if (Nodes > limits.Nodes)
@@ -52,7 +52,7 @@ public readonly record struct RuleCost(int Nodes, int Depth, int Cost)
         }
     }
 
-    /// <summary>The parts right below a part.</summary>
+    /// <summary>Returns the direct children of a node.</summary>
     internal static IEnumerable<Expression> PartsOf(Expression expression) => expression switch
     {
         Negation negation => [negation.Operand],

@@ -2,18 +2,22 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Checking;
 
-/// <summary>Finds the type of each part, unknown names, and divisions by what can only be meant as zero.</summary>
+/// <summary>
+/// Infers the type of each node, and reports type errors, unknown names and divisions by a constant zero.
+/// </summary>
 internal sealed class TypeChecker(FeatureSchema schema)
 {
     private readonly List<Diagnostic> _errors = [];
 
-    /// <summary>The type of each part that has one.</summary>
+    /// <summary>The type of each valid node.</summary>
     public Dictionary<Expression, RuleType> Types { get; } = [];
 
-    /// <summary>What is wrong, in the order of the text.</summary>
+    /// <summary>The errors, in source order.</summary>
     public IReadOnlyList<Diagnostic> Errors => [.. _errors.OrderBy(error => error.Offset)];
 
-    /// <summary>The type of a part; null if it is wrong, which is reported once, at its place.</summary>
+    /// <summary>
+    /// Returns the type of a node, or null if it is invalid. Each error is reported once, at its position.
+    /// </summary>
     public RuleType? Check(Expression expression)
     {
         var type = expression switch
@@ -39,7 +43,7 @@ internal sealed class TypeChecker(FeatureSchema schema)
         return type;
     }
 
-    /// <summary>Checks a whole rule, which must be a condition.</summary>
+    /// <summary>Checks an entire rule, which must be a condition.</summary>
     public void CheckRule(Expression rule)
     {
         if (Check(rule) is { } type and not RuleType.Boolean)
@@ -220,7 +224,7 @@ internal sealed class TypeChecker(FeatureSchema schema)
         {
             Fail(
                 expression, "type",
-                $"{by} wants a {Shown(wanted)} here, '{ExpressionText.Write(expression)}' is a {Shown(type.Value)}.");
+                $"{by} expects a {Shown(wanted)} here, '{ExpressionText.Write(expression)}' is a {Shown(type.Value)}.");
         }
 
         return type == wanted;

@@ -3,7 +3,7 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Evaluation;
 
-/// <summary>A rule that is ready to judge vectors of its schema. Safe for use by many threads.</summary>
+/// <summary>A rule that is ready to evaluate vectors of its schema. It is thread-safe.</summary>
 public sealed class CompiledRule
 {
     private readonly NumberNode _root;
@@ -23,34 +23,35 @@ public sealed class CompiledRule
         _conditions = [.. ConditionsOf(expression).Select(part => Condition.Of(part, compiler, types))];
     }
 
-    /// <summary>The schema that it was compiled for.</summary>
+    /// <summary>The schema that the rule was compiled for.</summary>
     public FeatureSchema Schema => _schema;
 
-    /// <summary>The rule as a tree.</summary>
+    /// <summary>The rule's expression tree.</summary>
     public Expression Expression { get; }
 
-    /// <summary>All parts of the tree, each before those that are in it.</summary>
+    /// <summary>All nodes of the tree, in pre-order.</summary>
     public IEnumerable<Expression> Parts => PartsIn(Expression);
 
-    /// <summary>What judging costs at most.</summary>
+    /// <summary>The maximum cost of an evaluation.</summary>
     public RuleCost Cost { get; }
 
-    /// <summary>The features that it names, each once.</summary>
+    /// <summary>The distinct features that the rule uses.</summary>
     public IReadOnlyList<string> Features { get; }
 
-    /// <summary>The lists that it names, each once.</summary>
+    /// <summary>The distinct lists that the rule uses.</summary>
     public IReadOnlyList<string> Lists { get; }
 
-    /// <summary>Whether the rule holds; false if what it says is missing. It neither throws nor allocates.</summary>
-    /// <param name="vector">Values in the slots of the schema that the rule was compiled for.</param>
+    /// <summary>
+    /// Returns whether the rule matches. A missing result counts as false. It neither throws nor allocates.
+    /// </summary>
+    /// <param name="vector">The values, in the slots of the schema that the rule was compiled for.</param>
     public bool Holds(in FeatureVector vector) => _root.Evaluate(vector) == 1;
 
     /// <summary>
-    /// The two sides of the rule's first comparison of numbers that holds, for a sentence to a person. It allocates
-    /// nothing.
+    /// Returns both sides of the rule's first true numeric comparison, for use in a reason text. It does not allocate.
     /// </summary>
-    /// <param name="vector">Values in the slots of the schema.</param>
-    /// <returns>Null if it has no such comparison.</returns>
+    /// <param name="vector">The values, in the slots of the schema.</param>
+    /// <returns>Null if there is no such comparison.</returns>
     public (double Value, double Threshold)? Measure(in FeatureVector vector)
     {
         foreach (var condition in _conditions)
@@ -64,8 +65,8 @@ public sealed class CompiledRule
         return null;
     }
 
-    /// <summary>Judges each condition of the rule on its own.</summary>
-    /// <param name="vector">Values in the slots of the schema.</param>
+    /// <summary>Evaluates each condition of the rule separately.</summary>
+    /// <param name="vector">The values, in the slots of the schema.</param>
     public Explanation Explain(in FeatureVector vector)
     {
         var conditions = new List<ExplainedCondition>();

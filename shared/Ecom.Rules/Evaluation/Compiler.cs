@@ -4,10 +4,10 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Evaluation;
 
-/// <summary>Turns a checked tree into nodes that need no names and allocate nothing.</summary>
+/// <summary>Compiles a type-checked tree into nodes that evaluate without name lookups or allocations.</summary>
 internal sealed class Compiler(FeatureSchema schema, IReadOnlyDictionary<Expression, RuleType> types)
 {
-    /// <summary>A part that gives a number or a boolean.</summary>
+    /// <summary>Compiles an expression that yields a number or a boolean.</summary>
     public NumberNode Number(Expression expression) => expression switch
     {
         NumberLiteral literal => new ConstantNode(literal.Value),
@@ -26,10 +26,10 @@ internal sealed class Compiler(FeatureSchema schema, IReadOnlyDictionary<Express
         Junction junction => new OrNode(Numbers(junction.Operands)),
         Call call when schema.Find(call) is { } slot => Feature(slot),
         Call call => NumberCall(call),
-        _ => throw new ArgumentException($"{expression.GetType().Name} gives no number.", nameof(expression)),
+        _ => throw new ArgumentException($"{expression.GetType().Name} is not a number.", nameof(expression)),
     };
 
-    /// <summary>A part that gives a text.</summary>
+    /// <summary>Compiles an expression that yields text.</summary>
     public TextNode Text(Expression expression) => expression switch
     {
         TextLiteral literal => new TextConstantNode(literal.Value),

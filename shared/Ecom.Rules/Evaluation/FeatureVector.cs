@@ -1,16 +1,18 @@
 namespace Ecom.Rules.Evaluation;
 
-/// <summary>Whether a list of the host holds a value. It must not throw; an unknown list holds nothing.</summary>
+/// <summary>
+/// Returns whether one of the host's lists contains a value. It must not throw, and an unknown list is empty.
+/// </summary>
 /// <param name="list">The list's name.</param>
-/// <param name="value">The value that is looked for.</param>
+/// <param name="value">The value to look up.</param>
 public delegate bool ListLookup(string list, string value);
 
-/// <summary>The values that rules are judged by: views of the host's memory, in the slots of the schema.</summary>
+/// <summary>The values that rules evaluate, as spans of the host's memory in the slots of the schema.</summary>
 /// <param name="numbers">
-/// Numbers and booleans (0 is false, everything else true); what is not finite, as NaN, is missing.
+/// The numbers and booleans (0 is false, anything else is true). A non-finite value, such as NaN, is missing.
 /// </param>
-/// <param name="texts">Texts; null is missing.</param>
-/// <param name="lists">The host's lists; null: all are empty.</param>
+/// <param name="texts">The texts. Null means missing.</param>
+/// <param name="lists">The host's lists, or null if all are empty.</param>
 public readonly ref struct FeatureVector(
     ReadOnlySpan<double> numbers, ReadOnlySpan<string?> texts, ListLookup? lists = null)
 {

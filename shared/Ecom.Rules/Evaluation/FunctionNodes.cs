@@ -27,12 +27,12 @@ internal sealed class NumberFunctionNode(NumberFunction function, NumberNode arg
     }
 }
 
-/// <summary>The smallest or largest; missing if one is missing.</summary>
+/// <summary>Returns the minimum or maximum. The result is missing if any argument is missing.</summary>
 internal sealed class ExtremeNode(bool isLargest, NumberNode[] arguments) : NumberNode
 {
     public override double Evaluate(in FeatureVector vector)
     {
-        // Math.Min and Math.Max give NaN as soon as one is NaN.
+        // Math.Min and Math.Max return NaN if either argument is NaN.
         var extreme = arguments[0].Evaluate(vector);
         foreach (var argument in arguments.AsSpan(1))
         {

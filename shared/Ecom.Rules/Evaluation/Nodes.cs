@@ -3,7 +3,7 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Evaluation;
 
-/// <summary>A part that gives a number or a boolean: 1 is true, 0 false, NaN missing.</summary>
+/// <summary>A node that yields a number or a boolean: 1 is true, 0 is false, and NaN is missing.</summary>
 /// <remarks>One representation for both lets missing values flow through comparisons without a branch.</remarks>
 internal abstract class NumberNode
 {
@@ -14,11 +14,11 @@ internal abstract class NumberNode
 
     protected static double Truth(bool holds) => holds ? True : False;
 
-    /// <summary>Overflow and a division by zero are missing, never infinite.</summary>
+    /// <summary>Maps overflow and division by zero to missing, never to infinity.</summary>
     protected static double Finite(double value) => double.IsFinite(value) ? value : double.NaN;
 }
 
-/// <summary>A part that gives a text; null is missing.</summary>
+/// <summary>A node that yields text. Null means missing.</summary>
 internal abstract class TextNode
 {
     public abstract string? Evaluate(in FeatureVector vector);
@@ -73,7 +73,7 @@ internal sealed class ComparisonNode(ComparisonOperator operation, NumberNode le
         var one = left.Evaluate(vector);
         var other = right.Evaluate(vector);
 
-        // Everything compared with NaN is false, except unequal: so that is asked otherwise.
+        // Every comparison with NaN is false except !=, so that one is written with less-than and greater-than.
         return Truth(operation switch
         {
             ComparisonOperator.Equal => one == other,

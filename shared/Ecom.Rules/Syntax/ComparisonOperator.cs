@@ -1,6 +1,6 @@
 namespace Ecom.Rules.Syntax;
 
-/// <summary>How two values are compared.</summary>
+/// <summary>The operators that compare two values.</summary>
 public enum ComparisonOperator
 {
     /// <summary><c>==</c>, also written <c>=</c>.</summary>

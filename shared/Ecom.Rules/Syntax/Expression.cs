@@ -1,21 +1,21 @@
 namespace Ecom.Rules.Syntax;
 
-/// <summary>A part of a rule: a tree that text and JSON are two forms of. It cannot be changed.</summary>
+/// <summary>An immutable node of a rule's expression tree. Text and JSON are two forms of the same tree.</summary>
 public abstract class Expression
 {
     private protected Expression()
     {
     }
 
-    /// <summary>Where it stands in the text; empty if it was never text.</summary>
+    /// <summary>The position in the text. Empty if the node was not parsed from text.</summary>
     public SourceSpan Span { get; init; }
 }
 
-/// <summary>A number, as <c>4</c>, <c>-0.5</c> or <c>1e6</c>.</summary>
+/// <summary>A number, such as <c>4</c>, <c>-0.5</c> or <c>1e6</c>.</summary>
 /// <param name="value">The finite number.</param>
 public sealed class NumberLiteral(double value) : Expression
 {
-    /// <summary>The number; always finite.</summary>
+    /// <summary>The number, which is always finite.</summary>
     public double Value => value;
 }
 
@@ -28,22 +28,22 @@ public sealed class TextLiteral(string value) : Expression
 }
 
 /// <summary><c>true</c> or <c>false</c>.</summary>
-/// <param name="value">Which of them.</param>
+/// <param name="value">The boolean value.</param>
 public sealed class BooleanLiteral(bool value) : Expression
 {
-    /// <summary>Which of them.</summary>
+    /// <summary>The boolean value.</summary>
     public bool Value => value;
 }
 
 /// <summary>The value of a feature.</summary>
-/// <param name="name">Its name in the schema.</param>
+/// <param name="name">The feature name in the schema.</param>
 public sealed class FeatureReference(string name) : Expression
 {
-    /// <summary>Its name in the schema: letters, digits and underscores, no digit first.</summary>
+    /// <summary>The feature name: letters, digits and underscores, not starting with a digit.</summary>
     public string Name => name;
 }
 
-/// <summary>A minus before a number.</summary>
+/// <summary>A unary minus.</summary>
 /// <param name="operand">The number.</param>
 public sealed class Negation(Expression operand) : Expression
 {
@@ -51,7 +51,7 @@ public sealed class Negation(Expression operand) : Expression
     public Expression Operand => operand;
 }
 
-/// <summary>What numbers are joined by.</summary>
+/// <summary>The arithmetic operators.</summary>
 public enum ArithmeticOperator
 {
     /// <summary><c>+</c>.</summary>
@@ -63,17 +63,17 @@ public enum ArithmeticOperator
     /// <summary><c>*</c>.</summary>
     Multiply,
 
-    /// <summary><c>/</c>: missing if the divisor is zero.</summary>
+    /// <summary><c>/</c>. The result is missing if the divisor is zero.</summary>
     Divide,
 }
 
 /// <summary>A sum, difference, product or quotient.</summary>
-/// <param name="operation">Which of them.</param>
+/// <param name="operation">The operator.</param>
 /// <param name="left">The first number.</param>
 /// <param name="right">The second number.</param>
 public sealed class Arithmetic(ArithmeticOperator operation, Expression left, Expression right) : Expression
 {
-    /// <summary>Which of the four it is.</summary>
+    /// <summary>The operator.</summary>
     public ArithmeticOperator Operator => operation;
 
     /// <summary>The first number.</summary>
@@ -83,13 +83,15 @@ public sealed class Arithmetic(ArithmeticOperator operation, Expression left, Ex
     public Expression Right => right;
 }
 
-/// <summary>Two values of one type, compared; false if one is missing, whatever the operator.</summary>
-/// <param name="operation">How.</param>
+/// <summary>
+/// A comparison of two values of the same type. It is false for every operator if either value is missing.
+/// </summary>
+/// <param name="operation">The operator.</param>
 /// <param name="left">The first value.</param>
 /// <param name="right">The second value.</param>
 public sealed class Comparison(ComparisonOperator operation, Expression left, Expression right) : Expression
 {
-    /// <summary>How they are compared.</summary>
+    /// <summary>The operator.</summary>
     public ComparisonOperator Operator => operation;
 
     /// <summary>The first value.</summary>
@@ -99,29 +101,29 @@ public sealed class Comparison(ComparisonOperator operation, Expression left, Ex
     public Expression Right => right;
 }
 
-/// <summary>How conditions are joined.</summary>
+/// <summary>The operators that combine conditions.</summary>
 public enum LogicalOperator
 {
-    /// <summary>All hold.</summary>
+    /// <summary>All conditions are true.</summary>
     And,
 
-    /// <summary>At least one holds.</summary>
+    /// <summary>At least one condition is true.</summary>
     Or,
 }
 
 /// <summary>Conditions joined by <c>and</c> or <c>or</c>.</summary>
-/// <param name="operation">Which of them.</param>
+/// <param name="operation">The operator.</param>
 /// <param name="operands">The conditions.</param>
 public sealed class Junction(LogicalOperator operation, IReadOnlyList<Expression> operands) : Expression
 {
-    /// <summary>Whether all must hold, or one.</summary>
+    /// <summary>The operator.</summary>
     public LogicalOperator Operator => operation;
 
     /// <summary>At least two conditions.</summary>
     public IReadOnlyList<Expression> Operands => operands;
 }
 
-/// <summary><c>not</c>: true if a condition is false or missing.</summary>
+/// <summary>The <c>not</c> operator. It is true if its condition is false or missing.</summary>
 /// <param name="operand">The condition.</param>
 public sealed class Inversion(Expression operand) : Expression
 {
@@ -129,14 +131,14 @@ public sealed class Inversion(Expression operand) : Expression
     public Expression Operand => operand;
 }
 
-/// <summary>One of the functions that docs/reference/rules.md lists.</summary>
-/// <param name="function">Its name.</param>
-/// <param name="arguments">What it is given.</param>
+/// <summary>A call to one of the functions listed in docs/reference/rules.md.</summary>
+/// <param name="function">The function name.</param>
+/// <param name="arguments">The arguments.</param>
 public sealed class Call(string function, IReadOnlyList<Expression> arguments) : Expression
 {
     /// <summary>The function's name.</summary>
     public string Function => function;
 
-    /// <summary>What it is given.</summary>
+    /// <summary>The arguments.</summary>
     public IReadOnlyList<Expression> Arguments => arguments;
 }

@@ -2,12 +2,10 @@ using System.Text.Json;
 
 namespace Ecom.Rules.Syntax;
 
-/// <summary>
-/// Writes trees in the JSON form: objects whose <c>kind</c> says what they are. The README shows each kind.
-/// </summary>
+/// <summary>Writes expression trees in the JSON form, in which each object's <c>kind</c> gives its node type.</summary>
 public static class ExpressionJson
 {
-    /// <summary>The JSON form.</summary>
+    /// <summary>Returns the JSON form of an expression.</summary>
     public static JsonElement ToElement(Expression expression)
     {
         ArgumentNullException.ThrowIfNull(expression);

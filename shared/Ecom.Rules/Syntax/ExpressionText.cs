@@ -4,10 +4,12 @@ using static Ecom.Rules.Syntax.Precedence;
 
 namespace Ecom.Rules.Syntax;
 
-/// <summary>Writes trees in the text form: one spelling for each tree, which reads back as the same tree.</summary>
+/// <summary>
+/// Writes expression trees in the text form. Each tree has one canonical spelling, which parses back to the same tree.
+/// </summary>
 public static class ExpressionText
 {
-    /// <summary>The text form, with as few parentheses as its meaning needs.</summary>
+    /// <summary>Returns the text form, with as few parentheses as possible.</summary>
     public static string Write(Expression expression)
     {
         ArgumentNullException.ThrowIfNull(expression);
@@ -16,7 +18,7 @@ public static class ExpressionText
         return text.ToString();
     }
 
-    /// <summary>A comparison's sign.</summary>
+    /// <summary>Returns the symbol of a comparison operator.</summary>
     public static string SymbolOf(ComparisonOperator operation) => operation switch
     {
         ComparisonOperator.Equal => "==",
@@ -28,7 +30,7 @@ public static class ExpressionText
         _ => throw new ArgumentOutOfRangeException(nameof(operation)),
     };
 
-    /// <summary>The sign of an arithmetic operator.</summary>
+    /// <summary>Returns the symbol of an arithmetic operator.</summary>
     public static string SymbolOf(ArithmeticOperator operation) => operation switch
     {
         ArithmeticOperator.Add => "+",
@@ -67,7 +69,7 @@ public static class ExpressionText
                 WriteBinary(text, arithmetic.Left, SymbolOf(arithmetic.Operator), arithmetic.Right, level, level + 1);
                 break;
             case Negation negation:
-                // A minus right before a number would be read as the number's own.
+                // A minus directly before a number would be parsed as part of the literal.
                 text.Append('-');
                 Write(text, negation.Operand, negation.Operand is NumberLiteral ? PrimaryLevel + 1 : UnaryLevel);
                 break;

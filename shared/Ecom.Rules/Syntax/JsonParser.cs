@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace Ecom.Rules.Syntax;
 
-/// <summary>Reads the JSON form of a rule.</summary>
+/// <summary>Parses the JSON form of a rule.</summary>
 public sealed class JsonParser
 {
     private readonly RuleLimits _limits;
@@ -13,14 +13,14 @@ public sealed class JsonParser
 
     private JsonParser(RuleLimits limits) => _limits = limits;
 
-    /// <summary>Reads a rule; names and types are not checked here. Never throws for what is written.</summary>
+    /// <summary>Parses a rule without checking names or types. Invalid input never causes an exception.</summary>
     /// <param name="element">The JSON form.</param>
-    /// <param name="limits">How large and deep it may be.</param>
+    /// <param name="limits">The limits on size and depth.</param>
     /// <param name="expression">
-    /// The tree, if it could be read; its places are those in its text form, as
-    /// <see cref="ExpressionText.Write(Expression)"/> gives it.
+    /// The tree, if parsing succeeded. Its positions refer to the text that
+    /// <see cref="ExpressionText.Write(Expression)"/> returns.
     /// </param>
-    /// <param name="error">The first error, with its path, if not.</param>
+    /// <param name="error">The first error and its path, if parsing failed.</param>
     public static bool TryParse(
         JsonElement element,
         RuleLimits limits,
@@ -32,7 +32,7 @@ public sealed class JsonParser
         expression = parser.Read(element, "$");
         error = parser._error;
 
-        // Read again from its text, so that the places of later errors can be shown in a text.
+        // Parse the text form again, so that later errors have positions in a text.
         return expression is not null
             && Parser.TryParse(ExpressionText.Write(expression), limits, out expression, out error);
     }
@@ -160,7 +160,7 @@ public sealed class JsonParser
     {
         if (element.TryGetProperty("items", out _) == element.TryGetProperty("list", out _))
         {
-            return Fail(path, "Expected items or list, one of them.");
+            return Fail(path, "Expected either items or list.");
         }
 
         if (One(element, "value", path) is not { } value)

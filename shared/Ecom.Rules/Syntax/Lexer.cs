@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Ecom.Rules.Syntax;
 
-/// <summary>Cuts the text of a rule into words.</summary>
+/// <summary>Splits the text of a rule into tokens.</summary>
 internal sealed class Lexer(string text)
 {
     private static readonly string[] _symbols =
@@ -18,7 +18,7 @@ internal sealed class Lexer(string text)
     private int _line = 1;
     private int _lineStart;
 
-    /// <summary>All words and an end; or what cannot be read.</summary>
+    /// <summary>Returns all tokens followed by an end token, or the first error.</summary>
     public (IReadOnlyList<Token> Tokens, Diagnostic? Error) Read()
     {
         while (true)
@@ -88,7 +88,7 @@ internal sealed class Lexer(string text)
 
     private static string HintFor(char character) => character switch
     {
-        // What word processors and web pages make of the signs that are meant.
+        // Word processors and web pages substitute these characters for the intended ones.
         '\'' or '‘' or '’' or '“' or '”' or '„' or '«' or '»' => " Put texts in double quotes: \".",
         '&' or '∧' => " Write 'and'.",
         '|' or '∨' => " Write 'or'.",
@@ -180,7 +180,7 @@ internal sealed class Lexer(string text)
 
     private Diagnostic? AddText(string content, int length)
     {
-        // Half a character could be neither stored nor sent.
+        // An unpaired surrogate could be neither stored nor sent.
         for (var at = 0; at < content.Length; at++)
         {
             if (at + 1 < content.Length && char.IsSurrogatePair(content[at], content[at + 1]))

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Ecom.Rules.Syntax;
 
-/// <summary>Reads the text form of a rule. The grammar is in the README.</summary>
+/// <summary>Parses the text form of a rule.</summary>
 public sealed class Parser
 {
     private static readonly Dictionary<string, ComparisonOperator> _comparisons = new()
@@ -33,11 +33,11 @@ public sealed class Parser
 
     private Token Current => _tokens[_at];
 
-    /// <summary>Reads a rule; names and types are not checked here. Never throws for what is written.</summary>
+    /// <summary>Parses a rule without checking names or types. Invalid input never causes an exception.</summary>
     /// <param name="text">The text form.</param>
-    /// <param name="limits">How long, large and deep it may be.</param>
-    /// <param name="expression">The tree, if it could be read.</param>
-    /// <param name="error">The first error, if not.</param>
+    /// <param name="limits">The limits on length, size and depth.</param>
+    /// <param name="expression">The tree, if parsing succeeded.</param>
+    /// <param name="error">The first error, if parsing failed.</param>
     public static bool TryParse(
         string text,
         RuleLimits limits,
@@ -67,7 +67,10 @@ public sealed class Parser
         return expression is not null;
     }
 
-    /// <summary>Whether a feature can have a name: letters, digits, underscores, no digit first, no keyword.</summary>
+    /// <summary>
+    /// Returns whether a name is valid for a feature: letters, digits and underscores, not starting with a digit, and
+    /// not a keyword.
+    /// </summary>
     public static bool IsFeatureName(string name) => Lexer.IsName(name) && !_keywords.Contains(name);
 
     private Expression? ParseAll()
@@ -76,7 +79,7 @@ public sealed class Parser
         return expression is null || Current.Kind == TokenKind.End ? expression : Unexpected("the end of the rule");
     }
 
-    // "and" binds closer than "or", so the operands of "or" are read as "and" first.
+    // "and" binds more tightly than "or", so the operands of "or" are parsed as "and" expressions.
     private Expression? ParseJunction(LogicalOperator operation)
     {
         var word = operation == LogicalOperator.Or ? "or" : "and";

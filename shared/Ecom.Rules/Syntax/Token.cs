@@ -9,14 +9,14 @@ internal enum TokenKind
     Symbol,
 }
 
-/// <summary>A word of a rule.</summary>
-/// <param name="Kind">What it is.</param>
-/// <param name="Value">Name, symbol, or content of a text; empty for numbers.</param>
-/// <param name="Number">The number of a number.</param>
-/// <param name="Span">Where it stands.</param>
+/// <summary>A token of a rule.</summary>
+/// <param name="Kind">The kind of token.</param>
+/// <param name="Value">The name, symbol or text content. Empty for numbers.</param>
+/// <param name="Number">The value of a number token.</param>
+/// <param name="Span">The position in the text.</param>
 internal readonly record struct Token(TokenKind Kind, string Value, double Number, SourceSpan Span)
 {
-    /// <summary>As a message names it.</summary>
+    /// <summary>The description of the token in error messages.</summary>
     public string Shown => Kind switch
     {
         TokenKind.End => "the end of the rule",

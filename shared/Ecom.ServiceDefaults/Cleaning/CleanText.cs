@@ -6,24 +6,26 @@ using System.Text.Json;
 namespace Ecom.ServiceDefaults.Cleaning;
 
 /// <summary>
-/// Text as every service may rely on it: trimmed, normal form C, nothing in it that only machines see.
+/// Normalizes text for all services: trims it, applies Unicode normal form C and removes invisible characters.
 /// </summary>
 public static class CleanText
 {
-    /// <summary>Longest text that only describes (names, categories, queries); what is longer is cut.</summary>
+    /// <summary>
+    /// The maximum length of descriptive text (names, categories, queries). Longer text is truncated.
+    /// </summary>
     public const int LongestDescription = 500;
 
-    /// <summary>Longest id, whatever it names.</summary>
+    /// <summary>The maximum length of any id.</summary>
     public const int LongestId = 100;
 
-    // Blanks without width, marks of byte order and of direction, soft hyphens: two texts that look the same are the
-    // same. What joins letters of some scripts, and emoji, is part of a text, but not at its ends.
+    // Zero-width spaces, byte order marks, direction marks and soft hyphens are removed so that texts that look the
+    // same are equal. Joiners, which some scripts and emoji need, are only trimmed from the ends.
     private const string Unseen =
         "\u00AD\u200B\u200E\u200F\u202A\u202B\u202C\u202D\u202E\u2060\u2066\u2067\u2068\u2069\uFEFF";
 
     private static readonly char[] _joiners = ['\u200C', '\u200D'];
 
-    /// <summary>The clean text; null when nothing is left. Tabs and line breaks become spaces.</summary>
+    /// <summary>Returns the cleaned text, or null if nothing is left. Tabs and line breaks become spaces.</summary>
     public static string? Clean(string? text)
     {
         if (text is null)
@@ -37,12 +39,14 @@ public static class CleanText
     }
 
     /// <summary>
-    /// An id that is asked for, as it was stored: clean. One that holds nothing stays as it is, and finds nothing.
+    /// Cleans a requested id so that it matches the stored one. A blank id is returned unchanged and matches nothing.
     /// </summary>
     [return: NotNullIfNotNull(nameof(id))]
     public static string? ForLookup(string? id) => Clean(id) ?? id;
 
-    /// <summary>A JSON number as text: 17850.0, as some languages write whole numbers, is 17850.</summary>
+    /// <summary>
+    /// Formats a JSON number as text. Integers lose the fraction that some languages add: 17850.0 becomes 17850.
+    /// </summary>
     public static string Number(JsonElement number)
     {
         var text = number.GetRawText();
@@ -52,7 +56,9 @@ public static class CleanText
             : text;
     }
 
-    /// <summary>The text cut to <paramref name="longest"/> UTF-16 units, never through a surrogate pair.</summary>
+    /// <summary>
+    /// Truncates the text to <paramref name="longest"/> UTF-16 code units without splitting a surrogate pair.
+    /// </summary>
     public static string Cut(string text, int longest)
     {
         if (text.Length <= longest)

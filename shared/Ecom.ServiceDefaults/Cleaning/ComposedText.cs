@@ -4,11 +4,12 @@ using Ecom.ServiceDefaults.Tables;
 
 namespace Ecom.ServiceDefaults.Cleaning;
 
-/// <summary>Unicode normal form C, so that "é" typed in two ways is one product name and one id.</summary>
+/// <summary>Applies Unicode normal form C, so that both encodings of "é" give the same product name and id.</summary>
 /// <remarks>
-/// Our own, because <see cref="string.Normalize()"/> does nothing under invariant globalization. Without that, ids and
-/// hashes would depend on the machine's ICU: version 72 orders 10 marks and lower-cases 27 letters differently, and
-/// U+FFFE throws. Unicode Standard Annex 15: decompose, order by class, compose.
+/// Implemented here because <see cref="string.Normalize()"/> does nothing under invariant globalization. Without
+/// invariant globalization, ids and hashes would depend on the machine's ICU: version 72 orders 10 marks and
+/// lower-cases 27 letters differently, and U+FFFE throws. Follows Unicode Standard Annex 15: decompose, order by class,
+/// compose.
 /// </remarks>
 internal static class ComposedText
 {
@@ -43,7 +44,7 @@ internal static class ComposedText
         }
     }
 
-    /// <summary>The text in normal form C. Lone surrogates become U+FFFD.</summary>
+    /// <summary>Returns the text in normal form C. Lone surrogates become U+FFFD.</summary>
     public static string Compose(string text)
     {
         if (!text.AsSpan().ContainsAnyInRange(FirstOfInterest, char.MaxValue))

@@ -1,6 +1,6 @@
 namespace Ecom.ServiceDefaults.Cleaning;
 
-/// <summary>Korean syllables, which Unicode composes and decomposes by arithmetic, not by its tables.</summary>
+/// <summary>Composes and decomposes Korean syllables, which Unicode defines by arithmetic instead of tables.</summary>
 internal static class Hangul
 {
     private const int HangulBase = 0xAC00;
@@ -25,7 +25,7 @@ internal static class Hangul
         }
     }
 
-    /// <summary>The syllable that two codes make; null if they make none.</summary>
+    /// <summary>Returns the syllable composed of two code points, or null if they do not compose.</summary>
     public static int? Composite(int first, int second)
     {
         var lead = first - LeadBase;

@@ -3,7 +3,7 @@ using System.Collections.Frozen;
 namespace Ecom.ServiceDefaults.Cleaning;
 
 /// <summary>
-/// What processors say of a card and of their checks, in one spelling: each has letters or words of its own.
+/// Normalizes the card details and verification results that each payment processor reports in its own codes.
 /// </summary>
 public static class PaymentChecks
 {
@@ -28,27 +28,36 @@ public static class PaymentChecks
         ("failed", ["failed", "fail", "rejected", "denied", "n", "r"]),
         ("unavailable", ["unavailable", "not_supported", "exempted", "processing_error", "u", "c", "i"]));
 
-    // A property, since it is needed by fields above it.
+    // This is a property because the field initializers above use it.
     private static string[] _notChecked =>
         ["unchecked", "not_checked", "unavailable", "not_provided", "unknown", "u", "s", "r", "g", "i", "e", "c"];
 
-    /// <summary>"credit", "debit" or "prepaid"; null if it is none of these.</summary>
+    /// <summary>Normalizes a funding type to "credit", "debit" or "prepaid". Returns null if it is unknown.</summary>
     public static string? Funding(string? text) => Find(_fundings, text);
 
-    /// <summary>The check of the billing address: "match", "partial", "mismatch", "unchecked"; else null.</summary>
+    /// <summary>
+    /// Normalizes a billing address check to "match", "partial", "mismatch" or "unchecked". Returns null if it is
+    /// unknown.
+    /// </summary>
     public static string? Address(string? text) => Find(_addresses, text);
 
-    /// <summary>The check of the card's code (CVC): "match", "mismatch", "unchecked"; else null.</summary>
+    /// <summary>Normalizes a CVC check to "match", "mismatch" or "unchecked". Returns null if it is unknown.</summary>
     public static string? Code(string? text) => Find(_codes, text);
 
-    /// <summary>3-D Secure: "authenticated", "attempted", "failed", "unavailable"; else null.</summary>
+    /// <summary>
+    /// Normalizes a 3-D Secure result to "authenticated", "attempted", "failed" or "unavailable". Returns null if it is
+    /// unknown.
+    /// </summary>
     public static string? Authentication(string? text) => Find(_authentications, text);
 
-    /// <summary>The first six to eight digits of a card's number, which name its bank; null if it is not one.</summary>
+    /// <summary>
+    /// Returns the text if it is a bank identification number (the first six to eight digits of a card), otherwise
+    /// null.
+    /// </summary>
     public static string? Bin(string? text) =>
         text is { Length: >= FewestBinDigits and <= MostBinDigits } && text.All(char.IsAsciiDigit) ? text : null;
 
-    /// <summary>The first six digits of a whole card number; null if it is none.</summary>
+    /// <summary>Returns the first six digits of a full card number, or null if the text is not a card number.</summary>
     public static string? BinOf(string? cardNumber) =>
         cardNumber is not null && cardNumber.All(sign => char.IsAsciiDigit(sign) || sign is ' ' or '-')
         && string.Concat(cardNumber.Where(char.IsAsciiDigit)) is { Length: >= 12 and <= 19 } digits

@@ -5,16 +5,18 @@ using System.Text.RegularExpressions;
 namespace Ecom.ServiceDefaults.Cleaning;
 
 /// <summary>
-/// Texts that a broken sender writes where an id should stand. Everybody without an id would be one person by them.
+/// Detects placeholders that a faulty sender writes instead of an id. They would merge everyone without an id into one
+/// person.
 /// </summary>
 /// <remarks>
-/// Only what no shop can mean is one: a word must be the whole id, so "null-42" and "none1" name somebody.
+/// Only text that no shop could intend as an id counts. A word must be the entire id, so "null-42" and "none1" are
+/// valid.
 /// </remarks>
 public static partial class Placeholders
 {
     private const int FewestZeros = 8;
 
-    // What languages print for nothing, for no number, for no truth and for an object without a text of its own.
+    // Words that languages print for null, NaN, Booleans and objects without a string form.
     private static readonly FrozenSet<string> _words = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "null", "nil", "none", "undefined", "NoneType", "DBNull", "NaN", "NaT", "true", "false", "array");
@@ -22,30 +24,32 @@ public static partial class Placeholders
     private static readonly FrozenSet<string>.AlternateLookup<ReadOnlySpan<char>> _word =
         _words.GetAlternateLookup<ReadOnlySpan<char>>();
 
-    // What shops call whoever is not signed in.
+    // Names that shops use for visitors who are not signed in.
     private static readonly FrozenSet<string> _guests = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
         "guest", "guest user", "guest customer", "anonymous", "anonymous user", "anonymous customer", "anon",
         "unknown", "unknown user", "unknown customer", "not logged in", "not signed in", "not authenticated",
         "unauthenticated", "logged out");
 
-    // Without one of these an id holds neither a template nor what a language prints for an object.
+    // Every template and printed object contains at least one of these characters.
     private static readonly SearchValues<char> _marks = SearchValues.Create("{}[]()<>%$#*@`'");
 
-    /// <summary>Whether a clean text of at most 100 characters says no more than that there is no id.</summary>
+    /// <summary>Returns whether a cleaned text of at most 100 characters is a placeholder for a missing id.</summary>
     public static bool Contains(string id) =>
         IsNothing(id) || (id.AsSpan().ContainsAny(_marks) && (Template().IsMatch(id) || Printed().IsMatch(id)));
 
-    /// <summary>Whether a person's id stands for everybody who is not signed in: "guest", "not_logged_in".</summary>
+    /// <summary>
+    /// Returns whether an id is a generic name for visitors who are not signed in, such as "guest" or "not_logged_in".
+    /// </summary>
     public static bool IsGuest(string id) => _guests.Contains(id.Replace('_', ' ').Replace('-', ' '));
 
     /// <summary>
-    /// Whether a person's id is the number that many shops have for whoever is not signed in. Others begin to count
-    /// with it, so it says so only where something else names the person.
+    /// Returns whether an id is a number that many shops use for guests. Other shops use it for a real customer, so it
+    /// means a guest only if another field identifies the person.
     /// </summary>
     public static bool IsNumberOfGuest(string id) => id is "0" or "-1";
 
-    // True if the text holds nothing but words for nothing, or no letter and no digit at all, or only many zeros.
+    // True if the text has only null-like words, no letters or digits at all, or only a long run of zeros.
     private static bool IsNothing(ReadOnlySpan<char> id)
     {
         var zeros = 0;
@@ -83,14 +87,15 @@ public static partial class Placeholders
         return zeros is 0 or >= FewestZeros;
     }
 
-    // Letters, digits and signs such as emoji of any script; not punctuation, blanks and what shows nothing.
+    // Content is letters, digits and symbols such as emoji, in any script. Punctuation, white space and format
+    // characters are not.
     private static bool IsContent(char character) =>
         char.IsAsciiLetterOrDigit(character)
         || (!char.IsAscii(character) && !char.IsPunctuation(character) && !char.IsWhiteSpace(character)
             && char.GetUnicodeCategory(character) != System.Globalization.UnicodeCategory.Format);
 
-    // {{ id }} {% id %} ${id} #{id} %{id} <%= id %> <?= id ?> [[id]] *|ID|* %%id%% %ID% $(id) $user_id {user_id} {0}
-    // <user_id> %s, and the first of them as links carry it. Braces around a GUID are one way to write it.
+    // Matches {{ id }} {% id %} ${id} #{id} %{id} <%= id %> <?= id ?> [[id]] *|ID|* %%id%% %ID% $(id) $user_id
+    // {user_id} {0} <user_id> %s, and the URL-encoded form of the first. A GUID in braces is a valid id.
     [GeneratedRegex(
         @"\{\{.*\}\}|%7B%7B.*%7D%7D|\{%.*%\}|[$#%@]\{[^}]*\}|<[%?].*[%?]>|\[\[.*\]\]|\*\|.+\|\*|%%\w+%%|^%[a-z_]\w*%$"
         + @"|\$\([\w.]+\)|^\$(\w+_)?id$|^(?-i:\$\w*[a-z]I[dD])$|\{(?![0-9a-f]{32}\})[a-z_][\w. ]*\}|\{[0-9]\}"

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Ecom.ServiceDefaults.Health;
 
-/// <summary>Logs when a check turns, once, however often somebody asks for the service's health.</summary>
+/// <summary>Logs each change of a health check's status once, regardless of how often health is requested.</summary>
 internal sealed partial class HealthChanges(ILogger<HealthChanges> logger) : IHealthCheckPublisher
 {
     private readonly Dictionary<string, HealthStatus> _known = [];

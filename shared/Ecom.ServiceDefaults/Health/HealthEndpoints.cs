@@ -14,7 +14,7 @@ internal static class HealthEndpoints
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
     /// <summary>
-    /// Adds health checks. What is wrong is logged once, where the framework would do so at each request.
+    /// Adds health checks. A failure is logged once instead of on every request, as the framework would do.
     /// </summary>
     public static void AddHealth(this WebApplicationBuilder builder)
     {
@@ -22,7 +22,7 @@ internal static class HealthEndpoints
         builder.Services.AddSingleton<IHealthCheckPublisher, HealthChanges>();
         builder.Services.Configure<HealthCheckPublisherOptions>(options =>
         {
-            // By then a service that starts has its consumers.
+            // A starting service has started its consumers by then.
             options.Delay = TimeSpan.FromSeconds(30);
             options.Predicate = check => IsShown(check) && !check.Tags.Contains("masstransit");
         });
@@ -30,9 +30,9 @@ internal static class HealthEndpoints
     }
 
     /// <summary>
-    /// <c>/health/live</c>: the process answers. <c>/health/ready</c>: what it needs is there; shows every check,
-    /// but only checks tagged "ready" decide the status. With <c>brief=true</c> it runs only those: counting the
-    /// queues of a service that has a backlog takes longer than a load balancer waits.
+    /// Maps <c>/health/live</c> (the process responds) and <c>/health/ready</c> (its dependencies are available). The
+    /// latter lists every check, but only checks tagged "ready" decide the status. With <c>brief=true</c> it runs only
+    /// those, because counting the queues of a service with a backlog takes longer than a load balancer waits.
     /// </summary>
     public static void MapHealth(this WebApplication app)
     {

@@ -3,7 +3,9 @@ using Microsoft.Extensions.Hosting;
 
 namespace Ecom.ServiceDefaults.Health;
 
-/// <summary>Names background work that is failing. Causes stay in the log, since health needs no key.</summary>
+/// <summary>
+/// Reports failing background jobs. Causes appear only in the log, because the health endpoint needs no key.
+/// </summary>
 internal sealed class JobCheck(IEnumerable<IHostedService> work) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(

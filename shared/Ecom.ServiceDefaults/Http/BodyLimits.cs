@@ -13,7 +13,7 @@ public static class BodyLimits
     /// <summary>Bytes in a mebibyte.</summary>
     public const int MiB = 1024 * 1024;
 
-    /// <summary>The limit for files and other bulk data, which is the most that Kestrel reads.</summary>
+    /// <summary>The limit for files and other bulk data, equal to Kestrel's maximum body size.</summary>
     public const int Bulk = 30_000_000;
 
     private static readonly Limit _default = new(64 * 1024);
@@ -28,7 +28,7 @@ public static class BodyLimits
 
     internal static async Task EnforceAsync(HttpContext context, RequestDelegate next)
     {
-        // The body of CONNECT is a WebSocket, and no endpoint reads that of GET.
+        // The body of a CONNECT request is a WebSocket, and no endpoint reads the body of a GET request.
         var request = context.Request;
         if (!HttpMethods.IsGet(request.Method) && !HttpMethods.IsConnect(request.Method)
             && (context.GetEndpoint()?.Metadata.GetMetadata<Limit>() ?? _default).Bytes is { } limit

@@ -6,25 +6,25 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.ServiceDefaults.Http;
 
-/// <summary>Rows as a file that spreadsheets open.</summary>
+/// <summary>Writes rows as a CSV file that spreadsheets can open.</summary>
 public static class CsvFile
 {
-    /// <summary>Value of <c>format</c> for an ordinary answer.</summary>
+    /// <summary>The value of <c>format</c> that selects a JSON response.</summary>
     public const string Json = "json";
 
-    /// <summary>Value of <c>format</c> for a file.</summary>
+    /// <summary>The value of <c>format</c> that selects a CSV file.</summary>
     public const string Csv = "csv";
 
     // Spreadsheets also split at semicolons or tabs, depending on their locale.
     private static readonly SearchValues<char> _quoted = SearchValues.Create(",;\t\"\r\n");
 
-    /// <param name="name">Name of the file, without an ending.</param>
-    /// <param name="rows">One line each.</param>
+    /// <param name="name">The file name without an extension.</param>
+    /// <param name="rows">The rows, one per line.</param>
     /// <param name="columns">Header and value of each column.</param>
     public static FileContentHttpResult Of<T>(
         string name, IEnumerable<T> rows, params (string Header, Func<T, object?> Value)[] columns)
     {
-        // Spreadsheets take a file without a mark for one in the machine's old code page.
+        // Without a byte order mark, spreadsheets assume the machine's legacy code page.
         var text = new StringBuilder("\uFEFF").AppendJoin(',', columns.Select(column => column.Header)).Append("\r\n");
         foreach (var row in rows)
         {
@@ -34,7 +34,7 @@ public static class CsvFile
         return TypedResults.File(Encoding.UTF8.GetBytes(text.ToString()), "text/csv; charset=utf-8", $"{name}.csv");
     }
 
-    /// <summary>A value as it stands in a line: a text never becomes a formula.</summary>
+    /// <summary>Formats a value as a CSV field, escaping text that a spreadsheet would run as a formula.</summary>
     public static string Field(object? value)
     {
         if (value is not string text)
@@ -44,7 +44,7 @@ public static class CsvFile
                 : string.Create(CultureInfo.InvariantCulture, $"{value:0.###}");
         }
 
-        // A name that begins like a formula would be one.
+        // Spreadsheets treat text that starts with one of these characters as a formula.
         text = text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..] ? $"'{text}" : text;
         return !text.ContainsAny(_quoted) ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }

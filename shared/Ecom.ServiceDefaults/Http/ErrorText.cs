@@ -9,7 +9,7 @@ public static partial class ErrorText
 {
     private const int MaxLength = 1_500;
 
-    /// <summary>Cuts words that are far longer than any id, and then the message as a whole.</summary>
+    /// <summary>Truncates words that are far longer than any id, and then the message itself.</summary>
     [return: NotNullIfNotNull(nameof(text))]
     public static string? Shorten(string? text) => text is null
         ? null

@@ -2,10 +2,10 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.ServiceDefaults.Http;
 
-/// <summary>Comma-separated ids, which may contain commas themselves.</summary>
+/// <summary>Parses comma-separated ids, which may themselves contain commas.</summary>
 public static class IdList
 {
-    // No route accepts a longer list, so one is not worth searching.
+    // No route accepts a longer list, so longer lists are not searched for known ids.
     private const int MaxParts = 500;
 
     /// <summary>Splits at every comma that is not part of a known id. The longest known id wins.</summary>

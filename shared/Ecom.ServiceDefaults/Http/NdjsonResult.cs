@@ -7,14 +7,14 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.ServiceDefaults.Http;
 
-/// <summary>Streams one JSON object per line (application/x-ndjson), as rows come.</summary>
-/// <param name="rows">The rows; of objects, each is written as what it is.</param>
+/// <summary>Streams rows as they arrive, one JSON object per line (application/x-ndjson).</summary>
+/// <param name="rows">The rows. Rows typed as <c>object</c> are serialized by their runtime type.</param>
 public sealed class NdjsonResult<T>(IAsyncEnumerable<T> rows) : IResult
 {
     private const int FlushBytes = 64 * 1024;
     private static readonly byte[] _newline = [(byte)'\n'];
 
-    /// <summary>Writes the rows; the connection is cut when they fail on the way.</summary>
+    /// <summary>Writes the rows. The connection is aborted if reading them fails midway.</summary>
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         ArgumentNullException.ThrowIfNull(httpContext);

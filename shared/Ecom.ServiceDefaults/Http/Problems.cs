@@ -60,7 +60,7 @@ internal static class Problems
         }
     }
 
-    /// <summary>Gives a client that did not ask for JSON the same problem details as all others.</summary>
+    /// <summary>Writes the same problem details for clients that do not accept JSON.</summary>
     private sealed class FallbackWriter(IOptions<ProblemDetailsOptions> options) : IProblemDetailsWriter
     {
         public bool CanWrite(ProblemDetailsContext context) => true;

@@ -9,14 +9,14 @@ using Microsoft.AspNetCore.Routing;
 namespace Ecom.ServiceDefaults.Http;
 
 /// <summary>
-/// Refuses a GET with a query parameter that its endpoint does not declare: a misspelt filter that is ignored gives
-/// everybody's rows as if they fitted.
+/// Rejects a GET request with a query parameter that its endpoint does not declare. Ignoring a misspelt filter would
+/// return all rows as if they matched.
 /// </summary>
 /// <param name="next">The next middleware.</param>
-/// <param name="endpoints">The service's endpoints, with the parameters that its OpenAPI document has.</param>
+/// <param name="endpoints">The service's endpoints, with the parameters listed in its OpenAPI document.</param>
 internal sealed class QueryParameters(RequestDelegate next, IApiDescriptionGroupCollectionProvider endpoints)
 {
-    // What is found by its id alone is the same with any parameter, so those endpoints are left out.
+    // A lookup by id alone returns the same result for any query, so those endpoints are not checked.
     private readonly Lazy<FrozenDictionary<string, string[]>> _known = new(() => endpoints.ApiDescriptionGroups.Items
         .SelectMany(group => group.Items)
         .Where(endpoint => endpoint.HttpMethod == HttpMethods.Get)
@@ -48,19 +48,19 @@ internal sealed class QueryParameters(RequestDelegate next, IApiDescriptionGroup
 /// <summary>Marks an endpoint whose unknown query parameters are ignored.</summary>
 internal sealed class AnyQueryParameter;
 
-/// <summary>The refusal of unknown query parameters, and exceptions from it.</summary>
+/// <summary>Builds the rejection for unknown query parameters and lets endpoints opt out of the check.</summary>
 public static class QueryParameterExtensions
 {
     /// <summary>
-    /// Ignores query parameters that the endpoint does not declare. For what a shop's page waits for: a stray parameter
-    /// must not cost the page its answer.
+    /// Ignores query parameters that the endpoint does not declare. Use it for endpoints that a shop's page depends on,
+    /// where a stray parameter must not fail the request.
     /// </summary>
     public static TBuilder IgnoreUnknownParameters<TBuilder>(this TBuilder endpoint)
         where TBuilder : IEndpointConventionBuilder => endpoint.WithMetadata(new AnyQueryParameter());
 
-    /// <summary>The answer to query parameters that an endpoint does not know.</summary>
-    /// <param name="unknown">Their names, each once.</param>
-    /// <param name="known">The names that it knows.</param>
+    /// <summary>Creates the 400 response for unknown query parameters.</summary>
+    /// <param name="unknown">The distinct names of the unknown parameters.</param>
+    /// <param name="known">The names that the endpoint declares.</param>
     public static ValidationProblem RefusalOf(IReadOnlyCollection<string> unknown, IReadOnlyCollection<string> known)
     {
         var hint = known.Count == 0 ? "This path takes none." : $"Known are {string.Join(", ", known)}.";

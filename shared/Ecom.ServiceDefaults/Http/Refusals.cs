@@ -4,23 +4,23 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.ServiceDefaults.Http;
 
-/// <summary>How endpoints say no, and whom they answer.</summary>
+/// <summary>Creates common error responses and identifies the caller.</summary>
 public static class Refusals
 {
-    /// <summary>404, with where to look.</summary>
-    /// <param name="what">"rule".</param>
-    /// <param name="list">Path that lists them.</param>
+    /// <summary>Creates a 404 response that points to the route that lists the resources.</summary>
+    /// <param name="what">The kind of resource, for example "rule".</param>
+    /// <param name="list">The path that lists these resources.</param>
     public static ProblemHttpResult Missing(string what, string list) => TypedResults.Problem(
         title: $"No such {what}", detail: $"GET {list} lists them.", statusCode: StatusCodes.Status404NotFound);
 
-    /// <summary>409: not possible in the present state.</summary>
+    /// <summary>Creates a 409 response for an operation that the current state does not allow.</summary>
     public static ProblemHttpResult Conflict(string detail) => TypedResults.Problem(
-        title: "Not in this state", detail: detail, statusCode: StatusCodes.Status409Conflict);
+        title: "Not allowed in the current state", detail: detail, statusCode: StatusCodes.Status409Conflict);
 
-    /// <summary>400 for one field.</summary>
+    /// <summary>Creates a 400 response for one invalid field.</summary>
     public static ValidationProblem Field(string field, string problem) =>
         TypedResults.ValidationProblem(new Dictionary<string, string[]> { [field] = [problem] });
 
-    /// <summary>Who changes something, for the record.</summary>
+    /// <summary>Returns the caller's name for audit records.</summary>
     public static string NameOf(ClaimsPrincipal user) => user.Identity?.Name ?? "unknown";
 }

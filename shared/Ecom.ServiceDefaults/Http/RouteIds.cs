@@ -24,7 +24,7 @@ internal static class RouteIds
         var path = target.IndexOf('?') is >= 0 and var query ? target[..query] : target;
         if (path.Contains('%'))
         {
-            // A proxy may send the whole URL.
+            // A proxy may send an absolute URL.
             context.Request.Path = Rebuild(path[0] == '/' ? path.ToString() : new Uri(path.ToString()).AbsolutePath);
         }
 

@@ -6,10 +6,12 @@ using Microsoft.AspNetCore.Routing;
 namespace Ecom;
 
 /// <summary>
-/// Routes whose parameters are bound as ASP.NET binds them, but compiled at a route's first request: a service has
-/// dozens, and compiling them all took a quarter of the work of its start.
+/// Maps routes like ASP.NET Core, but compiles each route's parameter binding on its first request. A service has
+/// dozens of routes, and compiling them all took a quarter of its startup work.
 /// </summary>
-/// <remarks>In the namespace that all services share, so these are found before ASP.NET's own.</remarks>
+/// <remarks>
+/// These methods are in a namespace that all services share, so they take precedence over those of ASP.NET Core.
+/// </remarks>
 public static class Routes
 {
     private static readonly string[] _get = [HttpMethods.Get];
@@ -17,27 +19,27 @@ public static class Routes
     private static readonly string[] _put = [HttpMethods.Put];
     private static readonly string[] _delete = [HttpMethods.Delete];
 
-    /// <summary>Answers GET requests for a pattern.</summary>
+    /// <summary>Maps GET requests for a pattern.</summary>
     public static RouteHandlerBuilder MapGet(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
         routes.MapMethods(pattern, _get, handler);
 
-    /// <summary>Answers POST requests for a pattern.</summary>
+    /// <summary>Maps POST requests for a pattern.</summary>
     public static RouteHandlerBuilder MapPost(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
         routes.MapMethods(pattern, _post, handler);
 
-    /// <summary>Answers PUT requests for a pattern.</summary>
+    /// <summary>Maps PUT requests for a pattern.</summary>
     public static RouteHandlerBuilder MapPut(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
         routes.MapMethods(pattern, _put, handler);
 
-    /// <summary>Answers DELETE requests for a pattern.</summary>
+    /// <summary>Maps DELETE requests for a pattern.</summary>
     public static RouteHandlerBuilder MapDelete(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
         routes.MapMethods(pattern, _delete, handler);
 
-    /// <summary>Answers requests of some methods for a pattern.</summary>
+    /// <summary>Maps requests with the given HTTP methods for a pattern.</summary>
     public static RouteHandlerBuilder MapMethods(
         this IEndpointRouteBuilder routes,
         [StringSyntax("Route")] string pattern,

@@ -6,26 +6,28 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.ServiceDefaults.Http;
 
-/// <summary>Calls from one service to another.</summary>
+/// <summary>Registers HTTP clients for calls between services.</summary>
 public static class ServiceClients
 {
     /// <summary>
-    /// Adds a typed client whose HttpClient has the address <c>Services:&lt;service&gt;</c>, this service's own
-    /// key, retries with growing delay and a circuit breaker. Read large answers with
-    /// <see cref="HttpCompletionOption.ResponseHeadersRead"/>.
+    /// Adds a typed client that uses the address <c>Services:&lt;service&gt;</c>, this service's own key, retries with
+    /// backoff and a circuit breaker. Read large responses with <see cref="HttpCompletionOption.ResponseHeadersRead"/>.
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="service">Name in the configuration, for example "FeatureStore".</param>
-    /// <exception cref="InvalidOperationException">When the client is first made and the address is not
-    /// configured.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// Thrown when the client is first created if the address is not configured.
+    /// </exception>
     public static IHttpClientBuilder AddServiceClient<TClient>(this WebApplicationBuilder builder, string service)
         where TClient : class =>
         WithResilience(builder.Services.AddHttpClient<TClient>(
             (services, http) => Address(http, services, service)));
 
-    /// <summary>The same as a client by the service's name, for <see cref="IHttpClientFactory"/>.</summary>
+    /// <summary>Adds the same kind of client as a named client for <see cref="IHttpClientFactory"/>.</summary>
     /// <param name="builder">The service's builder.</param>
-    /// <param name="service">Name in the configuration, for example "FeatureStore"; and of the client.</param>
+    /// <param name="service">
+    /// The service's name in the configuration, for example "FeatureStore". It is also the client's name.
+    /// </param>
     public static IHttpClientBuilder AddServiceClient(this WebApplicationBuilder builder, string service) =>
         WithResilience(builder.Services.AddHttpClient(
             service, (services, http) => Address(http, services, service)));

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.ServiceDefaults.Http;
 
-/// <summary>Says what of a request could not be read, in place of a bare 400.</summary>
+/// <summary>Explains which part of a request could not be parsed instead of returning an empty 400.</summary>
 public sealed partial class UnreadableRequest(IProblemDetailsService problems) : IExceptionHandler
 {
     public async ValueTask<bool> TryHandleAsync(
@@ -30,7 +30,7 @@ public sealed partial class UnreadableRequest(IProblemDetailsService problems) :
         });
     }
 
-    /// <summary>What is wrong, in words of the request.</summary>
+    /// <summary>Describes the error in terms of the request's fields and parameters.</summary>
     internal static string Describe(BadHttpRequestException unreadable)
     {
         if (unreadable.InnerException is JsonException json)

@@ -11,21 +11,21 @@ using OpenTelemetry;
 namespace Ecom.ServiceDefaults.Http;
 
 /// <summary>
-/// Lets a service be its own first caller. The first request compiles the code on its way and builds the routing table,
-/// and all that come meanwhile wait for it.
+/// Warms up a service by sending it its first request. That request compiles the code it runs and builds the routing
+/// table, which delays all requests that arrive in the meantime.
 /// </summary>
 public static partial class WarmUp
 {
     private static readonly TimeSpan _longest = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Asks for a path as soon as the server listens, in the background, with the service's own key like any client.
-    /// The service is not ready until then, for at most ten seconds.
+    /// Requests a path in the background as soon as the server listens, using the service's own key. The service is not
+    /// ready until this completes or ten seconds have passed.
     /// </summary>
-    /// <remarks>For a program's entry point: a service in a test does without it.</remarks>
+    /// <remarks>Call this from the program's entry point. Services hosted in tests skip it.</remarks>
     /// <param name="app">The service.</param>
-    /// <param name="path">With its query. A GET of it must change nothing.</param>
-    /// <param name="rehearse">Runs what no such request reaches, and changes nothing either.</param>
+    /// <param name="path">The path and query to request. The GET request must have no side effects.</param>
+    /// <param name="rehearse">Warms up code that the request does not reach. It must have no side effects.</param>
     public static void WarmUpAtStart(
         this WebApplication app, string path, Func<IServiceProvider, CancellationToken, Task>? rehearse = null)
     {
@@ -36,7 +36,7 @@ public static partial class WarmUp
             () => check.End = Task.WhenAny(Task.Run(() => RunAsync(app, path, rehearse)), Task.Delay(_longest)));
     }
 
-    /// <summary>Where a server is reached from its own machine, given what it listens on.</summary>
+    /// <summary>Converts a listen address to an address that reaches the server from the same machine.</summary>
     internal static Uri LocalOf(Uri listened) =>
         IPAddress.TryParse(listened.Host, out var host)
         && (host.Equals(IPAddress.Any) || host.Equals(IPAddress.IPv6Any))
@@ -58,7 +58,7 @@ public static partial class WarmUp
         }
         catch (Exception error)
         {
-            // A server that is away is reported by those who need it.
+            // An unavailable server is reported by the components that depend on it.
             LogFailed(logger, error.Message);
         }
     }
@@ -69,14 +69,14 @@ public static partial class WarmUp
         var address = app.Urls.FirstOrDefault(url => url.StartsWith("http://", StringComparison.Ordinal));
         if (address is null || key is null || app.Services.GetRequiredService<ApiKeys>().Find(key) is null)
         {
-            throw new InvalidOperationException("It needs an address without TLS, and Keys:Own in the key file.");
+            throw new InvalidOperationException("Warm-up needs a non-TLS address and Keys:Own in the key file.");
         }
 
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
         using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(LocalOf(new Uri(address)), path));
         request.Headers.Add("X-Api-Key", key);
 
-        // Not sampled: it is nobody's trace.
+        // The warm-up request is not sampled for tracing.
         request.Headers.Add("traceparent", $"00-{ActivityTraceId.CreateRandom()}-{ActivitySpanId.CreateRandom()}-00");
         using var answer = await http.SendAsync(request, cancellation);
     }
@@ -84,7 +84,7 @@ public static partial class WarmUp
     [LoggerMessage(Level = LogLevel.Information, Message = "Warmed up in {Milliseconds:F0} ms")]
     private static partial void LogDone(ILogger logger, double milliseconds);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Not warmed up, so the first answers take longer: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Warm-up failed, so first requests are slower: {Reason}")]
     private static partial void LogFailed(ILogger logger, string reason);
 
     private sealed class WarmUpCheck : IHealthCheck

@@ -5,12 +5,12 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Jobs;
 
 /// <summary>
-/// State that every replica holds in memory and reads from storage again and again: the last good one serves while
-/// storage is down.
+/// Holds state in each replica's memory and refreshes it from storage at an interval. The last good state is served
+/// while storage is unavailable.
 /// </summary>
-/// <param name="what">What is followed, for the log: "the catalogue".</param>
-/// <param name="interval">Time between reads; the first is at once.</param>
-/// <param name="logger">Where a failed read is logged.</param>
+/// <param name="what">Describes the cached state in log messages, for example "the catalogue".</param>
+/// <param name="interval">The time between refreshes. The first refresh runs immediately.</param>
+/// <param name="logger">The logger for failed refreshes.</param>
 public abstract partial class Follower(string what, TimeSpan interval, ILogger logger)
     : BackgroundService, IMonitoredJob
 {
@@ -19,15 +19,17 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
     private readonly TaskCompletionSource _tried = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Outage _outage = new();
 
-    /// <summary>A sentence that says what is stale, without the cause; null if the last read worked.</summary>
+    /// <summary>
+    /// A sentence that names the stale state without the cause, or null if the last refresh succeeded.
+    /// </summary>
     public virtual string? Trouble => _outage.IsOngoing ? $"Cannot read {what}." : null;
 
-    /// <summary>Completed reads, including those that failed.</summary>
+    /// <summary>The number of completed refreshes, including failed ones.</summary>
     internal long Cycles { get; private set; }
 
     /// <summary>
-    /// Holds the service's start until the first read, so that no answer is made from empty state. If that read fails
-    /// or takes more than ten seconds, the service starts without it.
+    /// Delays the service's start until the first refresh, so that no response is based on empty state. If that refresh
+    /// fails or takes more than ten seconds, the service starts anyway.
     /// </summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -42,7 +44,9 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
         }
     }
 
-    /// <summary>Reads what is new and takes it over. What it throws is logged once; it is called again.</summary>
+    /// <summary>
+    /// Loads and applies changes. An exception is logged once, and the method is called again at the next interval.
+    /// </summary>
     protected abstract Task FollowAsync(CancellationToken cancellation);
 
     /// <inheritdoc />
@@ -61,7 +65,7 @@ public abstract partial class Follower(string what, TimeSpan interval, ILogger l
             }
             catch (Exception error) when (!stoppingToken.IsCancellationRequested)
             {
-                // A time-out is a cancellation too, and must not end the service.
+                // A timeout also surfaces as a cancellation and must not stop the service.
                 if (_outage.IsNews(error))
                 {
                     LogStale(what, error.Message);

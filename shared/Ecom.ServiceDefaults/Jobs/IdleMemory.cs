@@ -4,12 +4,13 @@ using Microsoft.Extensions.Hosting;
 namespace Ecom.ServiceDefaults.Jobs;
 
 /// <summary>
-/// Gives memory back after a load. The collector runs when something is allocated, so a service that falls idle would
-/// keep for hours what its busiest minute needed; eight of them share a small machine.
+/// Releases memory after a period of load. The garbage collector runs only on allocation, so an idle service would hold
+/// its peak memory for hours, and eight services share a small machine.
 /// </summary>
 /// <remarks>
-/// One compacting collection in the first quiet interval after much was allocated: tens of milliseconds, when nothing
-/// waits for them. Idling leaves garbage too; less of that is enough, once it is two minutes' worth.
+/// Runs one compacting collection in the first quiet interval after heavy allocation. It takes tens of milliseconds
+/// while no request is waiting. An idle service also produces garbage, which is collected at a lower threshold once two
+/// minutes of it have accumulated.
 /// </remarks>
 internal sealed class IdleMemory : BackgroundService
 {
@@ -22,7 +23,7 @@ internal sealed class IdleMemory : BackgroundService
     private long _allocated;
     private long _collectedAt;
 
-    /// <summary>Whether it is time to collect, given all that the process has allocated so far.</summary>
+    /// <summary>Returns whether a collection is due, given the total bytes that the process has allocated.</summary>
     public bool IsDue(long allocated)
     {
         var lately = allocated - _allocated;
@@ -38,7 +39,7 @@ internal sealed class IdleMemory : BackgroundService
     }
 
     /// <summary>
-    /// Returns the pages that the runtime has freed, mostly after compiling, and that the GNU C library would keep.
+    /// Releases pages that the runtime has freed, mostly after compiling, but that the GNU C library would retain.
     /// </summary>
     public static void ReleaseNative()
     {

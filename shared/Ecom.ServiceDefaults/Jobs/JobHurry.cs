@@ -3,17 +3,16 @@ using System.Globalization;
 namespace Ecom.ServiceDefaults.Jobs;
 
 /// <summary>
-/// With <c>ECOM_TEST_JOB_SECONDS</c> no job waits longer than that between its looks, so a benchmark sees the hourly
-/// ones too.
+/// Caps every job's interval at <c>ECOM_TEST_JOB_SECONDS</c>, so that benchmarks also exercise hourly jobs.
 /// </summary>
 internal static class JobHurry
 {
-    /// <summary>The variable's name.</summary>
+    /// <summary>The name of the environment variable.</summary>
     public const string Variable = "ECOM_TEST_JOB_SECONDS";
 
-    /// <param name="interval">The job's own.</param>
-    /// <param name="seconds">Value of the variable; null if it is not set.</param>
-    /// <exception cref="FormatException">It is not a whole number above 0.</exception>
+    /// <param name="interval">The job's normal interval.</param>
+    /// <param name="seconds">The value of the variable, or null if it is not set.</param>
+    /// <exception cref="FormatException">The value is not a positive integer.</exception>
     public static TimeSpan Shorten(TimeSpan interval, string? seconds) =>
         seconds is null ? interval
         : int.TryParse(seconds, NumberStyles.None, CultureInfo.InvariantCulture, out var most) && most > 0

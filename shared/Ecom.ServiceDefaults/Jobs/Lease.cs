@@ -2,12 +2,12 @@ using System.Diagnostics;
 
 namespace Ecom.ServiceDefaults.Jobs;
 
-/// <summary>A held lease: renewed in the background until disposed.</summary>
+/// <summary>An acquired lease, which is renewed in the background until it is disposed.</summary>
 public sealed class Lease : IAsyncDisposable
 {
     private readonly Leases _leases;
 
-    // Not disposed: a renewal that is under way may still reach it. Its timer ends when it is cancelled.
+    // Not disposed, because a renewal in flight may still use it. Cancelling it stops its timer.
     private readonly CancellationTokenSource _lost = new();
     private long _askedAt;
 
@@ -18,7 +18,8 @@ public sealed class Lease : IAsyncDisposable
     }
 
     /// <summary>
-    /// Cancelled when the lease was lost or not renewed in time: stop, another replica may be at work.
+    /// Cancelled when the lease is lost or not renewed in time. The work must stop, because another replica may have
+    /// taken over.
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 
@@ -26,20 +27,25 @@ public sealed class Lease : IAsyncDisposable
 
     internal TimeSpan Duration { get; }
 
-    /// <summary>By the clock too: in a process that was suspended, a job may wake before the timer does.</summary>
+    /// <summary>
+    /// Also checks the clock, because in a process that was suspended a job may resume before the timer fires.
+    /// </summary>
     internal bool IsHeld => !_lost.IsCancellationRequested && Left > TimeSpan.Zero;
 
-    // The last sixth is for the work to stop before another replica may begin.
+    // The last sixth of the duration is reserved for the work to stop before another replica can start.
     internal TimeSpan Left => (Duration * 5 / 6) - Stopwatch.GetElapsedTime(Volatile.Read(ref _askedAt));
 
-    /// <summary>Gives the lease back.</summary>
+    /// <summary>Releases the lease.</summary>
     public async ValueTask DisposeAsync()
     {
         await _leases.ReleaseAsync(this);
         await _lost.CancelAsync();
     }
 
-    /// <summary>Counts its time from when the database was asked for it: the row cannot expire earlier.</summary>
+    /// <summary>
+    /// Extends the lease from the time the database request was sent, because the row cannot expire earlier than that
+    /// implies.
+    /// </summary>
     internal void Extend(long askedAt)
     {
         Volatile.Write(ref _askedAt, askedAt);

@@ -8,19 +8,21 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Jobs;
 
 /// <summary>
-/// Work that one replica at a time looks for at an interval; when it fails or dies, it or another replica continues.
+/// A periodic job that runs on one replica at a time. If it fails or its replica dies, the same or another replica
+/// continues.
 /// </summary>
 /// <remarks>
-/// A job that looks more often than a lease lasts keeps it between its looks, until it fails or the service stops.
+/// A job whose interval is shorter than the lease duration holds the lease between runs, until it fails or the service
+/// stops.
 /// </remarks>
 /// <param name="name">Name of the lease.</param>
-/// <param name="interval">Time between looks.</param>
+/// <param name="interval">The time between runs.</param>
 /// <param name="leases">The service's leases.</param>
-/// <param name="logger">Where failures are logged.</param>
+/// <param name="logger">The logger for failures.</param>
 public abstract partial class LeasedJob(string name, TimeSpan interval, Leases leases, ILogger logger)
     : BackgroundService, IMonitoredJob
 {
-    /// <summary>How long the job of a replica that died waits for another one, at most.</summary>
+    /// <summary>The maximum time before another replica can take over the job of a replica that died.</summary>
     internal static readonly TimeSpan LeaseDuration = TimeSpan.FromSeconds(15);
 
     private static readonly ActivitySource _source = new("Ecom.Jobs");
@@ -34,23 +36,28 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     private Task<bool>? _tick;
     private volatile TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>The longest wait after a failure: a short outage must not cost an hourly job its turn.</summary>
+    /// <summary>
+    /// The maximum delay after a failure, so that an hourly job does not skip a run because of a short outage.
+    /// </summary>
     internal TimeSpan RetryAfter { get; init; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>Completed cycles, including those that failed or found the lease taken.</summary>
+    /// <summary>The number of completed cycles, including those that failed or could not acquire the lease.</summary>
     internal long Cycles { get; private set; }
 
-    /// <summary>A sentence that names the job, without the cause; null if its last look here did not fail.</summary>
-    /// <remarks>A look may last for months: one that has lasted a while counts as working.</remarks>
+    /// <summary>
+    /// A sentence that names the failed job without the cause, or null if its last run on this replica did not fail.
+    /// </summary>
+    /// <remarks>A run may last for months, so one that has been running for a while counts as healthy.</remarks>
     public string? Trouble =>
         _outage.IsOngoing && !(_look?.Elapsed > RetryAfter) ? $"Job {name} failed." : null;
 
     /// <summary>
-    /// Does what is due, resumable: it can be cancelled at any time and is called again at the next interval.
+    /// Does the work that is due. It must be resumable, because it can be cancelled at any time and is called again at
+    /// the next interval.
     /// </summary>
     protected abstract Task RunAsync(CancellationToken cancellation);
 
-    /// <summary>Makes the job look now, or right after the look that is under way.</summary>
+    /// <summary>Triggers a run now, or right after the current run ends.</summary>
     protected void Wake() => _woken.TrySetResult();
 
     /// <inheritdoc />
@@ -75,7 +82,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
             {
                 _look = null;
 
-                // What fails here may work on another replica.
+                // The job may succeed on another replica.
                 await GiveBackAsync();
                 if (_outage.IsNews(error))
                 {
@@ -108,7 +115,7 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
         return !stopping.IsCancellationRequested;
     }
 
-    // A job that finds nothing to do has no span: one is made for the failure, and gives the log line its trace.
+    // An idle job has no span, so one is started for the failure to give the log entry a trace id.
     private void Report(Exception error)
     {
         using var span = _source.StartActivity("report failed job");
@@ -152,6 +159,6 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     [LoggerMessage(Level = LogLevel.Error, Message = "Job {Job} failed, trying again")]
     private partial void LogFailed(Exception error, string job);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Job {Job} works again")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Job {Job} has recovered")]
     private partial void LogWorking(string job);
 }

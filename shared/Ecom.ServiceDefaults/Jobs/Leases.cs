@@ -4,19 +4,23 @@ using Npgsql;
 
 namespace Ecom.ServiceDefaults.Jobs;
 
-/// <summary>Rows that let one replica do a job and another take over when it dies: table <c>leases</c>.</summary>
-/// <remarks>One statement renews all that a replica holds of one duration, three times in that duration.</remarks>
+/// <summary>
+/// Manages the <c>leases</c> table, which lets one replica run a job and another take over when it dies.
+/// </summary>
+/// <remarks>
+/// One statement renews all of a replica's leases that have the same duration, three times per duration.
+/// </remarks>
 public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
 {
     private readonly Lock _changing = new();
     private readonly List<Lease> _held = [];
     private readonly HashSet<TimeSpan> _renewed = [];
 
-    /// <summary>Takes the lease if it is free or its holder let it expire. The database's clock decides.</summary>
+    /// <summary>Acquires the lease if it is free or has expired according to the database's clock.</summary>
     /// <returns>Null when another replica holds it.</returns>
     public async Task<Lease?> TryAcquireAsync(string name, TimeSpan duration, CancellationToken cancellation)
     {
-        // The first condition keeps a replica that waits from locking the row, which is a write, at each look.
+        // The first condition keeps a waiting replica from locking the row, which is a write, on every poll.
         const string Sql = """
             insert into leases (name, owner, expires_at)
             select @name, @Owner, now() + @duration
@@ -46,7 +50,9 @@ public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
         return lease;
     }
 
-    /// <summary>Renews the leases of a duration; those that are no longer this replica's are lost.</summary>
+    /// <summary>
+    /// Renews all leases with the given duration and marks those that this replica no longer owns as lost.
+    /// </summary>
     internal async Task RenewAsync(TimeSpan duration)
     {
         const string Sql = """
@@ -82,7 +88,7 @@ public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
 
         lock (_changing)
         {
-            // One that is lost belongs to another replica, or is about to expire.
+            // A lost lease belongs to another replica or is about to expire.
             if (!_held.Remove(lease) || !lease.IsHeld)
             {
                 return;
@@ -104,12 +110,12 @@ public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
         using var timer = new PeriodicTimer(duration / 3);
         while (await timer.WaitForNextTickAsync() && GoesOn(duration))
         {
-            // Leases that are not renewed run out, and their holders report what is wrong with the database.
+            // Leases that are not renewed expire, and their holders report the database error.
             await RenewAsync(duration).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    // Renewing ends with the last lease of a duration, and begins again with the next.
+    // The renewal loop ends with the last lease of a duration and restarts with the next one.
     private bool GoesOn(TimeSpan duration)
     {
         lock (_changing)
@@ -126,7 +132,7 @@ public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
         }
         catch (PostgresException error) when (PostgresFault.IsReadOnly(error))
         {
-            // A session keeps the setting that it began with: the next ones begin again.
+            // A session keeps the read-only setting it started with, so the pool is cleared.
             database.Clear();
             throw;
         }

@@ -6,13 +6,13 @@ using Npgsql;
 namespace Ecom.ServiceDefaults.Jobs;
 
 /// <summary>
-/// Prunes what every service keeps to tell messages apart: inbox rows by age, failed messages that were handled long
-/// ago, and leases that nobody gave back. The outbox empties itself.
+/// Prunes old inbox rows, failed messages that were handled long ago, and leases that were never released. The outbox
+/// cleans up after itself.
 /// </summary>
 /// <remarks>
-/// A parked message may be replayed at any age: its row stays, in case that it failed only after its effect. The
-/// first look after a start prunes nothing: a service that was away for longer than the retention first gets back what
-/// it had not acknowledged, and its inbox must still know it.
+/// A parked message can be replayed at any age, so its inbox row is retained in case it failed after taking effect. The
+/// first run after a start prunes nothing: a service that was down for longer than the retention period first receives
+/// its unacknowledged messages again, and the inbox must still recognize them.
 /// </remarks>
 public sealed partial class MessageRetention(
     NpgsqlDataSource database,
@@ -27,8 +27,8 @@ public sealed partial class MessageRetention(
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(50);
     private bool _hasLooked;
 
-    /// <summary>Prunes in batches, each a transaction of its own on an index.</summary>
-    /// <returns>Inbox rows that went.</returns>
+    /// <summary>Prunes in batches. Each batch is a separate transaction and uses an index.</summary>
+    /// <returns>The number of inbox rows deleted.</returns>
     public async Task<long> PruneAsync(CancellationToken cancellation)
     {
         const string Inbox = """

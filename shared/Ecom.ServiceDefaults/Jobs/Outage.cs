@@ -1,10 +1,11 @@
 namespace Ecom.ServiceDefaults.Jobs;
 
 /// <summary>
-/// Lets a loop that keeps failing say so once, and again when the kind of failure changes or a long time has passed.
+/// Throttles the error log of a failing loop. A failure is logged once, and again when its type changes or after ten
+/// minutes.
 /// </summary>
-/// <remarks>For one loop: other threads may only read <see cref="IsOngoing"/>.</remarks>
-/// <param name="clock">Tells when a failure is repeated in the log. Default: that of the system.</param>
+/// <remarks>Use one instance per loop. Other threads may only read <see cref="IsOngoing"/>.</remarks>
+/// <param name="clock">The clock that decides when a failure is logged again. Defaults to the system clock.</param>
 public sealed class Outage(TimeProvider? clock = null)
 {
     private static readonly TimeSpan _reminder = TimeSpan.FromMinutes(10);
@@ -17,8 +18,8 @@ public sealed class Outage(TimeProvider? clock = null)
     /// <summary>Whether the last attempt failed.</summary>
     public bool IsOngoing => _isOngoing;
 
-    /// <summary>Notes a failure.</summary>
-    /// <returns>Whether it is to be logged.</returns>
+    /// <summary>Records a failure.</summary>
+    /// <returns>True if the failure should be logged.</returns>
     public bool IsNews(Exception failure)
     {
         ArgumentNullException.ThrowIfNull(failure);
@@ -32,8 +33,8 @@ public sealed class Outage(TimeProvider? clock = null)
         return _logged.Add(failure.GetType());
     }
 
-    /// <summary>Notes a success.</summary>
-    /// <returns>Whether it ends a time of failures.</returns>
+    /// <summary>Records a success.</summary>
+    /// <returns>True if this success ends an outage.</returns>
     public bool TryEnd()
     {
         var wasFailing = _isOngoing;

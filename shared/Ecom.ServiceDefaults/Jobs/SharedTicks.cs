@@ -2,19 +2,19 @@ using System.Security.Cryptography;
 
 namespace Ecom.ServiceDefaults.Jobs;
 
-/// <summary>Timers that tick together: waking a process costs more than asking whether there is work.</summary>
+/// <summary>Aligns the timers of a process, because waking the process costs more than checking for work.</summary>
 public sealed class SharedTicks(TimeSpan interval)
 {
-    // Longer intervals belong to real work, which should not all start at once.
+    // Jobs with longer intervals do real work and should not all start at the same time.
     private const int LongestSharedMs = 2_000;
 
-    // Another one in each process, so that a request never waits behind the ticks of all services.
+    // Each process has its own phase, so that a request never waits behind the ticks of all services.
     private static readonly long _phaseMs = RandomNumberGenerator.GetInt32(LongestSharedMs);
 
     private readonly long _intervalMs = Math.Max(1, (long)interval.TotalMilliseconds);
     private long _tickedAtMs = Environment.TickCount64;
 
-    /// <summary>Waits for the next tick; returns at once if one has passed since the last wait.</summary>
+    /// <summary>Waits for the next tick. Returns immediately if a tick has passed since the last wait.</summary>
     /// <returns>False if it was cancelled.</returns>
     public async Task<bool> WaitAsync(CancellationToken cancellation)
     {
@@ -25,7 +25,7 @@ public sealed class SharedTicks(TimeSpan interval)
         return !cancellation.IsCancellationRequested;
     }
 
-    /// <summary>The tick that follows one, in milliseconds of the machine's clock.</summary>
+    /// <summary>Returns the time of the tick after the given one, in milliseconds of the system tick count.</summary>
     internal long NextAfter(long atMs) =>
         atMs + _intervalMs - (_intervalMs > LongestSharedMs ? 0 : (atMs + _phaseMs) % _intervalMs);
 }

@@ -3,31 +3,35 @@ using System.Security.Claims;
 
 namespace Ecom.ServiceDefaults.Keys;
 
-/// <summary>One accepted key.</summary>
+/// <summary>An accepted API key.</summary>
 public sealed record ApiKey
 {
-    /// <summary>The client that has it.</summary>
+    /// <summary>The name of the client that owns the key.</summary>
     public required string Client { get; init; }
 
     /// <summary>SHA-256 of the key.</summary>
     public required byte[] Hash { get; init; }
 
-    /// <summary>What it may do.</summary>
+    /// <summary>The scopes granted to the key.</summary>
     public required IReadOnlyList<string> Scopes { get; init; }
 
-    /// <summary>The instant from which it is rejected; null if it never expires.</summary>
+    /// <summary>The time from which the key is rejected, or null if it never expires.</summary>
     public DateTimeOffset? ExpiresAt { get; init; }
 
-    /// <summary>Its own rate limit; null for the default.</summary>
+    /// <summary>The key's rate limit, or null to use the default.</summary>
     public int? RequestsPerSecond { get; init; }
 
-    /// <summary>Rate limit of each address that sends with it, if it is public; null for the default.</summary>
+    /// <summary>The rate limit per IP address if the key is public, or null to use the default.</summary>
     public int? VisitorRequestsPerSecond { get; init; }
 
-    /// <summary>Whose pages may use it; null if it is not for pages, and nobody looks where it is used.</summary>
+    /// <summary>
+    /// The origins that may use the key, or null if the key is not for browsers and the origin is not checked.
+    /// </summary>
     internal Origins? Origins { get; init; }
 
-    /// <summary>What requests with the key are made as: one object for all of them, which nobody changes.</summary>
+    /// <summary>
+    /// The principal for requests with this key. It is shared by all of them and must not be modified.
+    /// </summary>
     internal ClaimsPrincipal Principal => field ??= new ClaimsPrincipal(new ClaimsIdentity(Claims(), ApiKeys.Scheme));
 
     private IEnumerable<Claim> Claims()

@@ -13,7 +13,7 @@ internal static class ApiKeyExtensions
             .BindConfiguration(ApiKeyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddHosted<ApiKeys>();
 
-        // AddAuthentication would also load a ring of encryption keys, which only cookies need.
+        // AddAuthentication would also load the data protection key ring, which only cookies need.
         builder.Services.AddWebEncoders()
             .AddAuthenticationCore(options => options.DefaultScheme = ApiKeyHandler.SchemeName);
         new AuthenticationBuilder(builder.Services)

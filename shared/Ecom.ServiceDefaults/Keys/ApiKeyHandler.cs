@@ -10,8 +10,8 @@ using Microsoft.Net.Http.Headers;
 namespace Ecom.ServiceDefaults.Keys;
 
 /// <summary>
-/// Takes the key from <c>X-Api-Key</c>, <c>Authorization: Bearer</c>, or the user name of HTTP Basic (Segment's way);
-/// where pages may call, from the address too.
+/// Reads the key from <c>X-Api-Key</c>, <c>Authorization: Bearer</c> or the HTTP Basic user name (as Segment sends it).
+/// Endpoints that allow browser calls also accept it in the query string.
 /// </summary>
 internal sealed class ApiKeyHandler(
     IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logger, UrlEncoder encoder, ApiKeys keys)
@@ -56,7 +56,7 @@ internal sealed class ApiKeyHandler(
                 statusCode: StatusCodes.Status403Forbidden).ExecuteAsync(Context);
         }
 
-        // A page that is asked for Basic makes the browser ask its user for a password.
+        // A Basic challenge to a page's script would make the browser prompt its user for a password.
         Response.Headers.Append(HeaderNames.WWWAuthenticate, "Bearer");
         if (Request.Headers["Sec-Fetch-Mode"] is [] or ["navigate"])
         {

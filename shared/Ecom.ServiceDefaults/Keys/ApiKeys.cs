@@ -20,14 +20,18 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     private volatile string? _badEntries;
     private string? _loadedText;
 
-    /// <summary>Says that the file cannot be read, or names its bad entries; null if all is well.</summary>
+    /// <summary>
+    /// Reports that the file cannot be read or names its invalid entries. Null if there is no problem.
+    /// </summary>
     public override string? Trouble => base.Trouble ?? _badEntries;
 
-    /// <summary>Finds the key's client, in time that does not depend on which hash matches.</summary>
+    /// <summary>Finds a key in constant time, regardless of which hash matches.</summary>
     /// <returns>Null if no client has this key.</returns>
     public ApiKey? Find(string key) => FindByHash(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
 
-    /// <summary>Finds the client of a key known by its SHA-256: whether a session begun with it may go on.</summary>
+    /// <summary>
+    /// Finds a key by its SHA-256 hash, to check whether a session that started with it may continue.
+    /// </summary>
     /// <returns>Null if the key is no longer accepted.</returns>
     public ApiKey? FindByHash(ReadOnlySpan<byte> hash)
     {
@@ -43,17 +47,23 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
         return found;
     }
 
-    /// <summary>Whether pages of an origin may use any of the keys; which one they use is seen when they do.</summary>
+    /// <summary>
+    /// Returns whether any key allows the origin. The specific key is checked when the request presents it.
+    /// </summary>
     public bool AllowOrigin(string origin) => _keys.Any(key => IsValid(key) && key.Origins?.Allow(origin) is true);
 
-    /// <summary>Whether all keys of a client are public, so that anybody may have sent what came with them.</summary>
+    /// <summary>
+    /// Returns whether all of a client's keys are public, in which case anyone may have sent its data.
+    /// </summary>
     public bool IsPublic(string client)
     {
         var keys = _keys.Where(key => key.Client == client).ToArray();
         return keys.Length > 0 && keys.All(key => !key.Principal.HasScope(Keys.Scopes.Ingest));
     }
 
-    /// <summary>How many clients have a scope, or admin: whether somebody else could approve what one did.</summary>
+    /// <summary>
+    /// Counts the clients that have the scope or admin, to decide whether a second client could approve a change.
+    /// </summary>
     public int CountClients(string scope) => _keys
         .Where(IsValid)
         .Where(key => key.Scopes.Contains(scope) || key.Scopes.Contains(Keys.Scopes.Admin))
@@ -64,7 +74,7 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     /// <inheritdoc />
     protected override async Task FollowAsync(CancellationToken cancellation)
     {
-        // The content is compared because a symbolic link keeps its time when its target changes.
+        // The content is compared because a symbolic link keeps its timestamp when its target changes.
         var path = options.Value.Path ?? throw new InvalidOperationException("Keys:Path is not set.");
         var text = await File.ReadAllTextAsync(path, cancellation);
         if (text != _loadedText)

@@ -7,19 +7,19 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.ServiceDefaults.Keys;
 
-/// <summary>Refuses the requests of a key beyond its number a second.</summary>
+/// <summary>Rejects requests that exceed their key's rate limit.</summary>
 /// <remarks>
-/// A request fills its bucket for the time that went by. The middleware of ASP.NET Core does that with a timer, which
+/// Each request refills its token bucket for the elapsed time. The ASP.NET Core middleware uses a timer instead, which
 /// wakes an idle service ten times a second and keeps a stopped one in memory.
 /// </remarks>
 internal sealed class ClientLimit(VisitorLimit visitors, IOptions<ApiKeyOptions> options)
 {
     private const int PortionsPerSecond = 10;
 
-    // As many as the key file has had clients and rates.
+    // Bounded by the number of distinct clients and rates that the key file has contained.
     private readonly ConcurrentDictionary<(string Client, int Rate), TokenBucketRateLimiter> _buckets = [];
 
-    /// <summary>Goes on with a request, or refuses it.</summary>
+    /// <summary>Passes the request on, or rejects it with 429.</summary>
     public Task PassAsync(HttpContext context, RequestDelegate next)
     {
         if (!visitors.Allows(context))
@@ -27,10 +27,12 @@ internal sealed class ClientLimit(VisitorLimit visitors, IOptions<ApiKeyOptions>
             return RefuseAsync(context, "This address has sent too many requests with a public key.");
         }
 
-        return Allows(context.User) ? next(context) : RefuseAsync(context, "This key's rate limit is used up.");
+        return Allows(context.User) ? next(context) : RefuseAsync(context, "This key exceeded its rate limit.");
     }
 
-    /// <summary>A bucket for one second's requests, filled again in some portions a second.</summary>
+    /// <summary>
+    /// Creates the options for a bucket that holds one second of requests and is refilled several times a second.
+    /// </summary>
     internal static TokenBucketRateLimiterOptions LimitOf(int requestsPerSecond)
     {
         var tokens = Math.Max(1, requestsPerSecond / PortionsPerSecond);
@@ -49,7 +51,7 @@ internal sealed class ClientLimit(VisitorLimit visitors, IOptions<ApiKeyOptions>
         context.Response.Headers.RetryAfter = "1";
         return TypedResults.Problem(
             title: "Too many requests",
-            detail: $"{reason} Wait as long as Retry-After says, then go on.",
+            detail: $"{reason} Retry after the delay in the Retry-After header.",
             statusCode: StatusCodes.Status429TooManyRequests).ExecuteAsync(context);
     }
 

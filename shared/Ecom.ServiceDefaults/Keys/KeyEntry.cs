@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.ServiceDefaults.Keys;
 
-/// <summary>One entry of the key file, as somebody wrote it.</summary>
+/// <summary>An unvalidated entry of the key file.</summary>
 internal sealed record KeyEntry
 {
     public string? Client { get; init; }
@@ -24,8 +24,8 @@ internal sealed record KeyEntry
     [JsonExtensionData]
     public Dictionary<string, JsonElement> UnknownFields { get; init; } = [];
 
-    /// <summary>Reads an entry and reports each of its mistakes.</summary>
-    /// <returns>Null if a mistake makes the key unusable.</returns>
+    /// <summary>Parses an entry and reports each of its errors.</summary>
+    /// <returns>Null if an error makes the key unusable.</returns>
     public static ApiKey? Read(JsonElement json, Action<string> report)
     {
         string? error;

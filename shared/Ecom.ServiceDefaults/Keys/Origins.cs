@@ -3,15 +3,15 @@ using System.Text.RegularExpressions;
 namespace Ecom.ServiceDefaults.Keys;
 
 /// <summary>
-/// The origins whose pages may use a key: "https://shop.example", "https://*.shop.example" for all hosts below it, and
-/// "http://localhost:*" for every port.
+/// The origins that may use a key: "https://shop.example", "https://*.shop.example" for all subdomains, or
+/// "http://localhost:*" for any port.
 /// </summary>
 internal sealed partial class Origins
 {
     private readonly Regex _allowed;
 
-    /// <param name="allowed">As they stand in the key file.</param>
-    /// <param name="tellWrong">Called for each that is not an origin; it allows nothing.</param>
+    /// <param name="allowed">The origins as written in the key file.</param>
+    /// <param name="tellWrong">Called for each invalid origin. An invalid origin matches nothing.</param>
     public Origins(IEnumerable<string> allowed, Action<string> tellWrong)
     {
         var patterns = new List<string>();
@@ -35,7 +35,7 @@ internal sealed partial class Origins
             RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
     }
 
-    /// <summary>Whether pages of an origin, as a browser states it, may use the key.</summary>
+    /// <summary>Returns whether the origin that a browser sent may use the key.</summary>
     public bool Allow(string origin) => _allowed.IsMatch(origin);
 
     [GeneratedRegex(

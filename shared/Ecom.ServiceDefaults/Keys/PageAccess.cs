@@ -6,20 +6,21 @@ using Microsoft.Net.Http.Headers;
 
 namespace Ecom.ServiceDefaults.Keys;
 
-/// <summary>Calls from pages in a browser: to endpoints that allow them, from origins in the key file.</summary>
+/// <summary>Allows browser calls (CORS) to endpoints that opt in, from the origins listed in the key file.</summary>
 public static class PageAccess
 {
     /// <summary>
-    /// Query parameter with the key: a beacon can set no header, and without one a browser sends no preflight.
+    /// The query parameter for the key. A beacon cannot set headers, and a request without custom headers needs no
+    /// preflight.
     /// </summary>
     public const string KeyParameter = "writeKey";
 
     private const string Policy = "pages";
 
-    // Browsers keep the answer to their question no longer than this.
+    // Browsers do not cache a preflight response for longer than this.
     private static readonly TimeSpan _longestAnswer = TimeSpan.FromHours(2);
 
-    /// <summary>Lets pages call the endpoint, and takes the key from <see cref="KeyParameter"/> too.</summary>
+    /// <summary>Allows browsers to call the endpoint, and also accepts the key in <see cref="KeyParameter"/>.</summary>
     public static TBuilder AllowPages<TBuilder>(this TBuilder endpoint)
         where TBuilder : IEndpointConventionBuilder => endpoint.RequireCors(Policy);
 
@@ -34,7 +35,9 @@ public static class PageAccess
             .SetPreflightMaxAge(_longestAnswer)));
     }
 
-    /// <summary>The key in the address; null if there is none, or if the endpoint is not for pages.</summary>
+    /// <summary>
+    /// Returns the key from the query string, or null if there is none or the endpoint does not allow browser calls.
+    /// </summary>
     internal static string? KeyInAddress(HttpRequest request) =>
         request.QueryString.HasValue
         && request.HttpContext.GetEndpoint()?.Metadata.GetMetadata<IEnableCorsAttribute>() is not null

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Builder;
 
 namespace Ecom.ServiceDefaults.Keys;
 
-/// <summary>What a key may do.</summary>
+/// <summary>The permissions that a key can have.</summary>
 public static class Scopes
 {
     /// <summary>Type of the claim that carries a scope; one claim per scope.</summary>
@@ -15,21 +15,21 @@ public static class Scopes
     public const string Ingest = "ingest";
 
     /// <summary>
-    /// Send what a visitor does and ask for recommendations, and nothing that a stranger could abuse: a key with this
-    /// scope alone may stand in a page or an app.
+    /// Send visitor events and request recommendations, but nothing that a stranger could abuse. A key with only this
+    /// scope can be embedded in a page or an app.
     /// </summary>
     public const string Collect = "collect";
 
     /// <summary>Read decisions and features.</summary>
     public const string Read = "read";
 
-    /// <summary>Assess payments, and nothing else: what a checkout needs.</summary>
+    /// <summary>Only assess payments. This is the scope for a checkout.</summary>
     public const string Assess = "assess";
 
-    /// <summary>Assess payments, work alerts, write and approve rules.</summary>
+    /// <summary>Assess payments, handle alerts, and write and approve rules.</summary>
     public const string Fraud = "fraud";
 
-    /// <summary>Watch and operate: rejected events, jobs, models, traces.</summary>
+    /// <summary>Monitor and operate: rejected events, jobs, models and traces.</summary>
     public const string Ops = "ops";
 
     /// <summary>Everything, erasure included. Implies all other scopes.</summary>
@@ -38,14 +38,16 @@ public static class Scopes
     /// <summary>Every scope.</summary>
     public static IReadOnlyList<string> All { get; } = [Ingest, Collect, Read, Assess, Fraud, Ops, Admin];
 
-    /// <summary>Whether a caller's key has one of the scopes, or admin.</summary>
+    /// <summary>Returns whether the caller's key has the scope or admin.</summary>
     public static bool HasScope(this ClaimsPrincipal caller, string scope)
     {
         ArgumentNullException.ThrowIfNull(caller);
         return caller.HasClaim(ClaimType, scope) || caller.HasClaim(ClaimType, Admin);
     }
 
-    /// <summary>Asks for a key with one of the scopes, or admin. No key: 401; another scope: 403.</summary>
+    /// <summary>
+    /// Requires a key with one of the scopes, or admin. A missing key gets 401 and a key with other scopes gets 403.
+    /// </summary>
     public static TBuilder RequireScope<TBuilder>(this TBuilder endpoint, params string[] scopes)
         where TBuilder : IEndpointConventionBuilder =>
         endpoint.RequireAuthorization(policy => policy

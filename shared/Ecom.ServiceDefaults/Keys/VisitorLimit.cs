@@ -10,16 +10,16 @@ using Microsoft.Extensions.Options;
 namespace Ecom.ServiceDefaults.Keys;
 
 /// <summary>
-/// Refuses what one address sends with a public key beyond its number a second, so that one visitor does not use up the
-/// key's rate for all others. Addresses are forgotten when they fall silent, and written nowhere.
+/// Limits the request rate of each IP address that uses a public key, so that one visitor cannot exhaust the key's
+/// limit for everyone. Addresses are dropped when idle and are never stored.
 /// </summary>
 internal sealed class VisitorLimit : IDisposable
 {
-    // Its timer wakes the process ten times a second, and most services never see a public key.
+    // Created lazily, because its timer wakes the process ten times a second and most services never see a public key.
     private readonly Lazy<PartitionedRateLimiter<HttpContext>> _limiter =
         new(() => PartitionedRateLimiter.Create<HttpContext, (string, UInt128)>(LimitOfVisitor));
 
-    /// <summary>Whether the request may go on; one with a key that is not public always may.</summary>
+    /// <summary>Returns whether the request is within the limit. Requests with a non-public key always are.</summary>
     public bool Allows(HttpContext context)
     {
         if (!context.User.HasClaim(Scopes.ClaimType, Scopes.Collect))
@@ -39,7 +39,9 @@ internal sealed class VisitorLimit : IDisposable
         }
     }
 
-    /// <summary>What counts as one visitor: an address; for IPv6 the /64 network of a household.</summary>
+    /// <summary>
+    /// Returns the key that identifies a visitor: the IPv4 address, or the /64 network of an IPv6 address.
+    /// </summary>
     internal static UInt128 VisitorOf(IPAddress? address)
     {
         if (address is null)

@@ -7,7 +7,7 @@ using RabbitMQ.Client.Exceptions;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Looks at the broker independently of MassTransit: whether queues exist, how deep they are, who consumes them.
+/// Inspects RabbitMQ independently of MassTransit: whether queues exist, their depth and their consumers.
 /// </summary>
 public sealed partial class Broker(IConfiguration configuration, ServiceIdentity identity, ILogger<Broker> logger)
     : IAsyncDisposable
@@ -19,7 +19,7 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
     private IChannel? _inspection;
     private volatile bool _isBlocked;
 
-    /// <summary>State of a queue.</summary>
+    /// <summary>Reads the state of a queue.</summary>
     /// <returns>Null if it does not exist.</returns>
     /// <exception cref="BrokerUnreachableException">The broker cannot be reached.</exception>
     public async Task<QueueState?> ReadQueueAsync(string queue, CancellationToken cancellation)
@@ -48,7 +48,8 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
         }
         finally
         {
-            // The broker closes a channel that asked for what is not there; one that was cancelled still waits.
+            // The broker closes a channel that queried a missing queue, and a cancelled channel is still waiting for
+            // its reply.
             if (!isSound && _inspection is { } broken)
             {
                 _inspection = null;
@@ -59,7 +60,7 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
         }
     }
 
-    /// <summary>Opens a channel of its own with publisher confirms; dispose it after use.</summary>
+    /// <summary>Opens a dedicated channel with publisher confirms. The caller must dispose it.</summary>
     public async Task<IChannel> OpenChannelAsync(CancellationToken cancellation)
     {
         var connection = await ConnectAsync(cancellation);
@@ -77,18 +78,18 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
     }
 
     /// <summary>
-    /// Closes a connection on which the broker gave no answer in time, with all its channels; the next use makes a new
-    /// one. Such a connection can stay open for good. One that is blocked by an alarm is kept: a new one would be too.
+    /// Closes a connection that timed out, with all its channels, because it could otherwise hang forever. The next use
+    /// reconnects. A connection that is blocked by a broker alarm stays open, because a new one would be blocked too.
     /// </summary>
     internal Task AbandonConnectionAsync() => _isBlocked ? Task.CompletedTask : CloseAsync();
 
     /// <summary>
-    /// Declares a quorum queue that keeps a message however often it is given back: the last place of what failed.
-    /// One that exists with other arguments stays as it is, since no client can change them.
+    /// Declares a quorum queue that retains a message no matter how often it is requeued, as the last stop for failed
+    /// messages. An existing queue with other arguments is left unchanged, because clients cannot change them.
     /// </summary>
     public async Task DeclareKeepingQueueAsync(string queue, CancellationToken cancellation)
     {
-        // Without a limit RabbitMQ 4 takes 20. Not its -1 for "none": RabbitMQ 3 then drops at the first return.
+        // RabbitMQ 4 defaults to 20. Its value for unlimited, -1, makes RabbitMQ 3 drop a message on the first requeue.
         var arguments = new Dictionary<string, object?>
         {
             ["x-queue-type"] = "quorum",
@@ -103,7 +104,7 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
         catch (OperationInterruptedException error)
             when (error.ShutdownReason?.ReplyCode == Constants.PreconditionFailed)
         {
-            // One of an earlier version: it serves as well as it did.
+            // The queue was declared by an earlier version and still works.
         }
     }
 
@@ -115,7 +116,7 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
         _inspecting.Dispose();
     }
 
-    // Closing throws if the broker does not answer it either.
+    // Closing throws if the broker does not respond to that either.
     private Task CloseAsync() => Interlocked.Exchange(ref _connection, null) is { } connection
         ? Task.WhenAny(connection.DisposeAsync().AsTask())
         : Task.CompletedTask;
@@ -148,7 +149,7 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
                 Uri = address,
                 Ssl = BrokerTls.For(address),
                 AutomaticRecoveryEnabled = false,
-                // Whoever asks for the service's health waits for this.
+                // Health requests wait for this timeout.
                 RequestedConnectionTimeout = TimeSpan.FromSeconds(3),
                 ClientProvidedName = $"{identity.Name} inspection",
             };
@@ -178,8 +179,8 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
     private partial void LogTlsFailed(string reason);
 }
 
-/// <summary>A queue as the broker sees it.</summary>
-/// <param name="Queue">Its name.</param>
+/// <summary>The state of a queue as reported by the broker.</summary>
+/// <param name="Queue">The name of the queue.</param>
 /// <param name="Messages">Messages ready to be delivered.</param>
 /// <param name="Consumers">Consumers attached.</param>
 public sealed record QueueState(string Queue, uint Messages, uint Consumers);

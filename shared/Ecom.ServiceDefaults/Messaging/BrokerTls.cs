@@ -11,7 +11,7 @@ namespace Ecom;
 /// TLS for connections to RabbitMQ. By default RabbitMQ.Client accepts a certificate for any host name, and MassTransit
 /// accepts any issuer and uses TLS only on port 5671.
 /// </summary>
-/// <remarks>The command compiles this file too.</remarks>
+/// <remarks>The command-line tool also compiles this file.</remarks>
 internal static class BrokerTls
 {
     /// <summary>
@@ -25,7 +25,7 @@ internal static class BrokerTls
         CertificateValidationCallback = (_, certificate, chain, errors) => Verify(address, certificate, chain, errors),
     };
 
-    /// <summary>Says why TLS failed; null if the connection failed for another reason.</summary>
+    /// <summary>Returns why TLS failed, or null if the connection failed for another reason.</summary>
     public static string? DescribeFailure(Exception? error) => error switch
     {
         null => null,

@@ -5,8 +5,8 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Holds MassTransit's connection attempts until the broker listens: an attempt that fails is repeated only after up to
-/// half a minute, which a broker that was restarted needs not wait for.
+/// Delays MassTransit's connection attempts until the broker listens. MassTransit retries a failed attempt only after
+/// up to half a minute, which is too long for a broker that has just restarted.
 /// </summary>
 internal sealed partial class BrokerWait(IHostApplicationLifetime lifetime, ILogger<BrokerWait> logger)
 {
@@ -14,7 +14,7 @@ internal sealed partial class BrokerWait(IHostApplicationLifetime lifetime, ILog
     private const int SecurePort = 5671;
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(250);
 
-    // Somewhere else the attempt itself says better what is wrong.
+    // After this time the connection attempt goes ahead, because its error describes the problem better.
     private static readonly TimeSpan _longest = TimeSpan.FromMinutes(10);
 
     public async Task UntilListeningAsync(Uri broker)

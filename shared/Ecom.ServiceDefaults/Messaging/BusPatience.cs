@@ -4,8 +4,8 @@ using Microsoft.Extensions.Hosting;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Gives the bus some seconds to connect before the service answers: then its queues are there as soon as it is ready.
-/// Without the broker it answers all the same, and the bus follows.
+/// Waits a few seconds for the bus to connect during startup, so that the service's queues exist when it becomes ready.
+/// If the broker is unavailable, the service starts anyway and the bus connects later.
 /// </summary>
 internal sealed class BusPatience(IBusControl bus, TimeProvider clock) : IHostedService
 {

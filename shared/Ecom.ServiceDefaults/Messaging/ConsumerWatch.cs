@@ -7,11 +7,11 @@ using Microsoft.Extensions.Options;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Starts the bus again when a queue of this service stays without a consumer although the broker answers: after a
-/// broker died, MassTransit sometimes forgets one, and its messages would wait for ever. If the bus cannot be started
-/// again, the service ends: whatever runs it starts a new one.
+/// Restarts the bus when one of this service's queues has no consumer although the broker is reachable. After a broker
+/// crash, MassTransit sometimes loses a consumer, and its messages would wait forever. If the restart fails, the
+/// service exits so that its supervisor starts a new process.
 /// </summary>
-/// <remarks>MassTransit cannot start a bus again whose stop was cut off because a message took too long.</remarks>
+/// <remarks>MassTransit cannot restart a bus whose stop timed out because a message took too long.</remarks>
 internal sealed partial class ConsumerWatch(
     Broker broker,
     ConsumerQueues queues,
@@ -52,7 +52,7 @@ internal sealed partial class ConsumerWatch(
             }
             catch (Exception error) when (!stoppingToken.IsCancellationRequested)
             {
-                // Mostly the broker is down, and nobody can read.
+                // Usually the broker is down, so no consumer is expected.
                 since = null;
                 if (outage.IsNews(error))
                 {
@@ -81,7 +81,7 @@ internal sealed partial class ConsumerWatch(
         await WithinLimitAsync(bus.StartAsync, cancellation);
     }
 
-    // Some of what MassTransit waits for does not end with the token.
+    // Some of MassTransit's waits ignore the cancellation token.
     private async Task WithinLimitAsync(Func<CancellationToken, Task> act, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -93,12 +93,12 @@ internal sealed partial class ConsumerWatch(
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Queue {Queue} had no consumer for {Patience} although the broker answers: restarting the bus")]
+        Message = "Queue {Queue} had no consumer for {Patience} although the broker is up: restarting the bus")]
     private partial void LogForgotten(string queue, TimeSpan patience);
 
     [LoggerMessage(
         Level = LogLevel.Critical,
-        Message = "Queue {Queue} still has no consumer: ending the service, so that it is started again")]
+        Message = "Queue {Queue} still has no consumer: exiting so that the service is restarted")]
     private partial void LogGivingUp(string queue);
 
     [LoggerMessage(

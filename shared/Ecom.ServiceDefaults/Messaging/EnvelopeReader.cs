@@ -7,10 +7,12 @@ using MassTransit.Serialization;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Reads MassTransit's JSON envelope, and the message straight from its bytes. MassTransit's own reader goes through a
-/// message five times and copies it twice, which took a fifth of a consumer's processor time.
+/// Reads MassTransit's JSON envelope and deserializes the message directly from its bytes. MassTransit's own reader
+/// parses a message five times and copies it twice, which took a fifth of a consumer's CPU time.
 /// </summary>
-/// <remarks>What has no object as its message, or is not JSON, is left to that reader and its errors.</remarks>
+/// <remarks>
+/// Invalid JSON and envelopes whose message is not an object fall back to MassTransit's reader and its errors.
+/// </remarks>
 internal sealed class EnvelopeReader : IMessageDeserializer, ISerializerFactory
 {
     private static SystemTextJsonMessageSerializer Standard => SystemTextJsonMessageSerializer.Instance;
@@ -46,7 +48,7 @@ internal sealed class EnvelopeReader : IMessageDeserializer, ISerializerFactory
         }
         catch (JsonException)
         {
-            // MassTransit's reader says what is wrong, in the words that parked messages are grouped by.
+            // MassTransit's reader reports the error, using the exception that parked messages are grouped by.
         }
 
         return ReadWhole();

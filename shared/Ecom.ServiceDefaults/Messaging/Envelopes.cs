@@ -7,17 +7,17 @@ using Ecom.ServiceDefaults.Messaging.Bundles;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Puts stored JSON into MassTransit's envelope as it is: reading and writing it again would be most of the cost of
-/// publishing. Ids, types and times need no escaping.
+/// Wraps stored JSON in MassTransit's envelope without parsing it, because deserializing and serializing it again would
+/// dominate the cost of publishing. Ids, types and times need no escaping.
 /// </summary>
 internal static class Envelopes
 {
     private const int HeadLength = 320;
 
-    /// <summary>The exchange of a type, and its name in an envelope: <c>Namespace:Type</c>.</summary>
+    /// <summary>Returns a type's exchange, which is also its name in an envelope: <c>Namespace:Type</c>.</summary>
     public static string ExchangeOf(Type type) => $"{type.Namespace}:{type.Name}";
 
-    /// <summary>One message.</summary>
+    /// <summary>Wraps one message.</summary>
     public static ReadOnlyMemory<byte> Of(Guid messageId, string exchange, ReadOnlySpan<byte> json, DateTimeOffset now)
     {
         var envelope = Open(messageId, exchange, json.Length, now);
@@ -26,7 +26,7 @@ internal static class Envelopes
         return envelope.WrittenMemory;
     }
 
-    /// <summary>Messages of one type as a <see cref="Bundle{T}"/>.</summary>
+    /// <summary>Wraps messages of one type as a <see cref="Bundle{T}"/>.</summary>
     public static ReadOnlyMemory<byte> Of(Guid bundleId, IReadOnlyList<OutboxRow> rows, DateTimeOffset now)
     {
         var envelope = Open(
@@ -43,7 +43,7 @@ internal static class Envelopes
         return envelope.WrittenMemory;
     }
 
-    /// <summary>The bundle in an envelope; null if there is none.</summary>
+    /// <summary>Reads the bundle in an envelope. Returns null if there is none.</summary>
     public static Bundle<object>? ReadBundle(ReadOnlyMemory<byte> envelope)
     {
         try

@@ -8,8 +8,8 @@ namespace Ecom.ServiceDefaults.Messaging;
 public sealed class GatheredAttribute : Attribute
 {
     /// <summary>
-    /// Whether messages that are published in bulk reach it in bundles, one delivery for many. It still consumes each
-    /// by itself. Worth it for small messages that come by the thousand.
+    /// Whether messages that are published in bulk are delivered in bundles. The consumer still handles them one by
+    /// one. Use this for small messages that arrive by the thousand.
     /// </summary>
     public bool InBundles { get; set; }
 }

@@ -5,12 +5,14 @@ using MassTransit.Configuration;
 
 namespace Ecom.ServiceDefaults.Messaging;
 
-/// <summary>Messages that were delivered to this replica and are not done: the broker no longer counts them.</summary>
+/// <summary>
+/// Counts messages that were delivered to this replica and are not finished. The broker's queue depth excludes them.
+/// </summary>
 internal sealed class HeldMessages
 {
     private readonly ConcurrentDictionary<string, int> _held = [];
 
-    /// <summary>How many a queue has; a bundle counts as its messages.</summary>
+    /// <summary>Returns the number of in-flight messages of a queue, counting each message in a bundle.</summary>
     public int Of(string queue) => _held.GetValueOrDefault(queue);
 
     /// <summary>Counts the deliveries of a queue.</summary>

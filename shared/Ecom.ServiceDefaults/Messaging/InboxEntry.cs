@@ -5,26 +5,28 @@ using Npgsql;
 
 namespace Ecom.ServiceDefaults.Messaging;
 
-/// <summary>The mark that a message's effect is in the database: a row in the transaction of that effect.</summary>
+/// <summary>Marks a message as processed. The row is written in the same transaction as the message's effect.</summary>
 /// <param name="Endpoint">Queue that the message came from.</param>
 /// <param name="MessageId">Id of the message.</param>
 public sealed record InboxEntry(string Endpoint, Guid MessageId)
 {
-    /// <summary>The entry of the message being consumed.</summary>
+    /// <summary>Creates the entry for the message being consumed.</summary>
     /// <exception cref="UnusableMessageException">The message carries no id, so it could not be distinguished from its
     /// own redelivery.</exception>
     public static InboxEntry Of(ConsumeContext context) =>
         Of(context, context.MessageId ?? throw new UnusableMessageException("The message has no message id."));
 
-    /// <summary>The entry of a message that counts under an id of its content.</summary>
+    /// <summary>Creates the entry for a message that is deduplicated by an id from its content.</summary>
     public static InboxEntry Of(ConsumeContext context, Guid id) =>
         new(context.ReceiveContext.InputAddress.Segments[^1], id);
 
     /// <summary>
-    /// Records the message in the connection's open transaction. A concurrent delivery of the same message waits
-    /// here for that transaction's end.
+    /// Records the message in the connection's open transaction. A concurrent delivery of the same message blocks here
+    /// until that transaction ends.
     /// </summary>
-    /// <returns>False when the effect is there already: change nothing, acknowledge.</returns>
+    /// <returns>
+    /// False if the message was already processed. The caller should then acknowledge it without changing anything.
+    /// </returns>
     public async Task<bool> TryRecordAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
         const string Sql = """
@@ -40,18 +42,18 @@ public sealed record InboxEntry(string Endpoint, Guid MessageId)
         }
         catch (PostgresException error) when (PostgresFault.IsReadOnly(error))
         {
-            // A session keeps the setting that it began with: the retry must find a new one.
+            // A session keeps the read-only setting it started with, so the retry needs a new one.
             NpgsqlConnection.ClearPool(connection);
             throw;
         }
     }
 
     /// <summary>Records many messages in the connection's open transaction.</summary>
-    /// <returns>Those whose effect is not there yet, each once.</returns>
+    /// <returns>The distinct entries that have not been processed before.</returns>
     public static async Task<IReadOnlySet<InboxEntry>> RecordAsync(
         NpgsqlConnection connection, IEnumerable<InboxEntry> entries, CancellationToken cancellation)
     {
-        // In one order everywhere, so that two replicas with the same messages never wait for each other in a circle.
+        // Rows are always inserted in the same order, so that two replicas with the same messages cannot deadlock.
         const string Sql = """
             insert into inbox (endpoint, message_id)
             select endpoint, message_id from unnest(@Endpoints, @Ids) as entry (endpoint, message_id)

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// The negative control of the fault test: with <c>ECOM_TEST_INBOX_OFF=1</c> the inbox lets redeliveries pass, so what
-/// comes twice counts twice, and the test's recount must find it.
+/// The negative control for the fault injection test. With <c>ECOM_TEST_INBOX_OFF=1</c> the inbox does not filter
+/// redeliveries, so duplicates count twice and the test's recount must detect them.
 /// </summary>
 internal sealed partial class InboxSwitch(ILogger<InboxSwitch> logger) : IHostedService
 {

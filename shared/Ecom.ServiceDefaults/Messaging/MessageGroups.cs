@@ -6,27 +6,26 @@ using StackExchange.Redis;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Writes the messages of a consumer together (group commit): while one transaction runs, the next messages gather, and
-/// are written in one as soon as it is done. A lone message is written at once.
+/// Writes a consumer's messages in batches (group commit). Messages that arrive while a transaction runs are written
+/// together as soon as it ends. A single message is written immediately.
 /// </summary>
 /// <remarks>
 /// <para>
-/// A group that fails is written message by message, so that one that cannot be written fails alone. Thread-safe. Make
-/// it once for a service; mark its consumers with <see cref="GatheredAttribute"/>.
+/// A failed batch is retried message by message, so that only the bad message fails. The class is thread-safe. Create
+/// it once per service and mark its consumers with <see cref="GatheredAttribute"/>.
 /// </para>
 /// <para>
-/// Messages that share a key are written one after the other, in the order in which they came, each in another group:
-/// meanwhile the others go on.
+/// Messages that share a key are written in arrival order, each in a separate batch, without blocking other messages.
 /// </para>
 /// <para>
-/// Rows that many messages change are written once for a group. So while messages keep coming, each group may gather a
-/// little longer: that costs them a moment, and the database less.
+/// A row that many messages change is written once per batch. While messages keep arriving, each batch may therefore
+/// linger briefly, trading a little latency for less database load.
 /// </para>
 /// </remarks>
 /// <typeparam name="T">A message with its inbox entry, as the writer needs it.</typeparam>
 public sealed class MessageGroups<T>
 {
-    // Three quarters of what a queue hands out at once by default.
+    // Three quarters of the default number of messages that a queue delivers concurrently.
     private const int Backlog = 48;
     private const int RestPerWork = 4;
     private static readonly TimeSpan _longestRest = TimeSpan.FromSeconds(1);
@@ -43,14 +42,12 @@ public sealed class MessageGroups<T>
     private TaskCompletionSource? _gathered;
     private TaskCompletionSource? _rested;
 
-    /// <param name="mostMessages">Messages that one transaction may hold, at least 1.</param>
-    /// <param name="write">
-    /// Writes a group, all or nothing. It may be called again with messages of a group that failed.
-    /// </param>
-    /// <param name="keysOf">The keys of a message; null: no two share any.</param>
-    /// <param name="atOnce">Groups that are written at once, at least 1. Default 1.</param>
+    /// <param name="mostMessages">The maximum number of messages per transaction, at least 1.</param>
+    /// <param name="write">Writes a batch atomically. It may be called again with messages from a failed batch.</param>
+    /// <param name="keysOf">Returns a message's ordering keys. If null, messages share no keys.</param>
+    /// <param name="atOnce">The number of batches written concurrently, at least 1. The default is 1.</param>
     /// <param name="longestGathering">
-    /// How long a group gathers that follows one of several messages, unless it is full before. Default 0.
+    /// How long to wait for a batch to fill after a batch of several messages. The default is 0.
     /// </param>
     public MessageGroups(
         int mostMessages,
@@ -63,21 +60,22 @@ public sealed class MessageGroups<T>
         (_atOnce, _longestGathering, Enough) = (atOnce, longestGathering, mostMessages);
     }
 
-    /// <summary>Messages that end the gathering at once. Default: a full group.</summary>
+    /// <summary>The number of waiting messages that ends lingering immediately. The default is a full batch.</summary>
     public int Enough { get; init; }
 
     /// <summary>
-    /// Which messages may gather for four times as long as the last group took, up to a second. That leaves a busy
-    /// machine to more urgent work. Any other message ends this rest, and so does a backlog. Default: none.
+    /// Selects messages that may be deferred for four times as long as the last batch took, up to a second, which frees
+    /// a busy machine for more urgent work. Any other message, or a backlog, ends the pause. By default no message is
+    /// deferred.
     /// </summary>
     public Func<T, bool> CanWait { get; init; } = _ => false;
 
-    /// <summary>Times the rest.</summary>
+    /// <summary>The clock that times the pause.</summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 
-    /// <summary>Returns when the message is written; throws what its writing threw.</summary>
+    /// <summary>Completes when the message is written, or throws the exception of its write.</summary>
     /// <param name="message">The message.</param>
-    /// <param name="cancellation">Stops waiting. The message may be written all the same.</param>
+    /// <param name="cancellation">Cancels the wait. The message may still be written.</param>
     public Task WriteAsync(T message, CancellationToken cancellation)
     {
         var waiting = new Waiting(message, _keysOf(message), CanWait(message), Activity.Current);
@@ -160,8 +158,8 @@ public sealed class MessageGroups<T>
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    // The oldest that share no key with a group that is being written, nor with an older one that has to wait. If there
-    // is none, this was the last group: whoever comes next, or ends a group, looks again.
+    // Takes the oldest messages that share no key with a batch in flight or with an older blocked message. If there are
+    // none, this writer stops, and the next message or finished batch checks again.
     private List<Waiting> TakeGroup()
     {
         lock (_lock)
@@ -206,7 +204,8 @@ public sealed class MessageGroups<T>
         }
     }
 
-    // A server that is away or hangs would let each wait for its own timeout. One timeout may be the message's fault.
+    // If the server is unavailable or hangs, each message would wait for its own timeout, so the rest fail after two in
+    // a row. A single timeout may be caused by the message.
     private async Task WriteApartAsync(IReadOnlyList<Waiting> group)
     {
         var unanswered = 0;
@@ -225,7 +224,7 @@ public sealed class MessageGroups<T>
         }
     }
 
-    // As a task, whatever is thrown: an exception here would end the loop for good.
+    // Every exception is captured in the task, because one thrown here would end the loop permanently.
     private async Task RunAsync(IReadOnlyList<Waiting> group)
     {
         using var span = GroupSpan.Start(group, waiting => waiting.Trace);

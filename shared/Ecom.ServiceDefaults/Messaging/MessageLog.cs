@@ -5,40 +5,40 @@ using MassTransit.Serialization;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Reads the log of the service that publishes: the bus messages again, with the ids that they had. Register it with
+/// Reads past bus messages, with their original ids, from the publishing service's log. Register it with
 /// <c>AddServiceClient&lt;MessageLog&gt;("Ingestion")</c>.
 /// </summary>
-/// <param name="http">Has the address of the service.</param>
+/// <param name="http">A client whose base address is the publishing service.</param>
 public sealed class MessageLog(HttpClient http)
 {
-    /// <summary>The page behind a cursor.</summary>
-    /// <param name="cursor">What the page before named as the next; null begins.</param>
-    /// <param name="cancellation">Ends the request.</param>
-    /// <param name="query">Size and filters of the page; by default 2,000 events of all kinds.</param>
-    /// <exception cref="HttpRequestException">The service cannot be reached, or refuses.</exception>
+    /// <summary>Reads the page after a cursor.</summary>
+    /// <param name="cursor">The cursor returned by the previous page, or null for the first page.</param>
+    /// <param name="cancellation">The cancellation token.</param>
+    /// <param name="query">The page size and filters. The default is 2,000 events of all kinds.</param>
+    /// <exception cref="HttpRequestException">The service is unreachable or rejects the request.</exception>
     public async Task<LogPage> ReadAsync(
         string? cursor, CancellationToken cancellation, string query = "limit=2000&customEvents=true")
     {
         var after = cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(cursor)}";
         var page = $"v1/log?{query}{after}";
         return await http.GetFromJsonAsync<LogPage>(page, cancellation)
-            ?? throw new InvalidOperationException("The log answered with nothing.");
+            ?? throw new InvalidOperationException("The log's response was empty.");
     }
 }
 
 /// <summary>A page of the log.</summary>
 public sealed record LogPage
 {
-    /// <summary>In the order of the log.</summary>
+    /// <summary>The messages in log order.</summary>
     public required IReadOnlyList<LogMessage> Messages { get; init; }
 
-    /// <summary>How many events of the log it covers, including those that a filter left out.</summary>
+    /// <summary>The number of log events that the page covers, including those that a filter excluded.</summary>
     public int Events { get; init; }
 
     /// <summary>Cursor of the next page.</summary>
     public required string Next { get; init; }
 
-    /// <summary>Whether nothing that was accepted lay behind this page.</summary>
+    /// <summary>Whether this page reaches the end of the log.</summary>
     public required bool CaughtUp { get; init; }
 }
 
@@ -57,7 +57,7 @@ public sealed record LogMessage
     /// <summary>Name of the contract without its namespace.</summary>
     public string Name => Type[(Type.LastIndexOf('.') + 1)..];
 
-    /// <summary>The contract message, read as the bus reads it.</summary>
+    /// <summary>Deserializes the message with the same options as the bus.</summary>
     public T As<T>() => Body.Deserialize<T>(SystemTextJsonMessageSerializer.Options)
         ?? throw new InvalidOperationException($"Message {MessageId} of the log is empty.");
 }

@@ -10,20 +10,20 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.ServiceDefaults.Messaging;
 
-/// <summary>MassTransit on RabbitMQ as every service uses it.</summary>
+/// <summary>Configures MassTransit on RabbitMQ for all services.</summary>
 public static class MessagingExtensions
 {
     /// <summary>
-    /// Adds every consumer of the assembly, each with its own quorum queue <c>service-message</c>. A failure is
-    /// retried in memory, then later with growing delays, then parked in table <c>parked_messages</c>, which
-    /// <c>/v1/errors</c> shows; an <see cref="UnusableMessageException"/> is parked at once. Needs AddPostgres before
-    /// it.
+    /// Adds every consumer in the assembly, each with its own quorum queue <c>service-message</c>. A failed message is
+    /// retried in memory, then with growing delays, and is then parked in the table <c>parked_messages</c>, which
+    /// <c>/v1/errors</c> lists. An <see cref="UnusableMessageException"/> parks it immediately. Call AddPostgres first.
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="consumers">Assembly with the consumers.</param>
     /// <remarks>
-    /// The service answers HTTP, and is ready, without the broker too. Add whatever its start waits for before this:
-    /// once the bus runs, each step queues behind the messages that piled up while the service was down.
+    /// The service serves HTTP and is ready even without the broker. Register anything that startup waits for before
+    /// this call, because once the bus runs, each step queues behind the messages that accumulated while the service
+    /// was down.
     /// </remarks>
     public static WebApplicationBuilder AddMessaging(this WebApplicationBuilder builder, Assembly consumers)
     {

@@ -8,10 +8,10 @@ using NpgsqlTypes;
 
 namespace Ecom.ServiceDefaults.Messaging;
 
-/// <summary>Messages that wait in the database to be published: table <c>outbox</c>, one row per bus message.</summary>
+/// <summary>Stores messages in the table <c>outbox</c>, one row per bus message, until they are published.</summary>
 public sealed class Outbox(NpgsqlDataSource database)
 {
-    // MassTransit's own options indent: a third of every message would be spaces.
+    // MassTransit's own options indent, which would make a third of every message white space.
     private static readonly JsonSerializerOptions _json =
         new(SystemTextJsonMessageSerializer.Options) { WriteIndented = false };
 
@@ -19,8 +19,8 @@ public sealed class Outbox(NpgsqlDataSource database)
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
     /// <summary>
-    /// Adds messages in the connection's open transaction; a message id that waits already is left as it is.
-    /// They leave when the connection is closed, or else within a second of the commit.
+    /// Adds messages in the connection's open transaction, skipping ids that are already in the outbox. They are
+    /// published when the connection is closed, or otherwise within a second of the commit.
     /// </summary>
     public async Task AddAsync(
         NpgsqlConnection connection, IReadOnlyCollection<OutboxMessage> messages, CancellationToken cancellation)
@@ -30,7 +30,7 @@ public sealed class Outbox(NpgsqlDataSource database)
             return;
         }
 
-        // Npgsql has no event for a commit, but one for the closing that follows it.
+        // Npgsql has no commit event, but it has one for the close that follows.
         connection.StateChange -= WakeWhenClosed;
         connection.StateChange += WakeWhenClosed;
         await using var batch = new NpgsqlBatch(connection);
@@ -38,9 +38,9 @@ public sealed class Outbox(NpgsqlDataSource database)
         await batch.ExecuteNonQueryAsync(cancellation);
     }
 
-    /// <summary>Adds messages by a batch. Call <see cref="WakeRelay"/> once it is committed.</summary>
-    /// <param name="batch">Where to.</param>
-    /// <param name="messages">At least one.</param>
+    /// <summary>Adds the insert of messages to a batch. Call <see cref="WakeRelay"/> after the commit.</summary>
+    /// <param name="batch">The batch to add the command to.</param>
+    /// <param name="messages">The messages, at least one.</param>
     public static void Add(NpgsqlBatch batch, IReadOnlyCollection<OutboxMessage> messages)
     {
         const string Sql = """
@@ -49,7 +49,7 @@ public sealed class Outbox(NpgsqlDataSource database)
             on conflict (message_id) do nothing
             """;
 
-        // Bodies go over as the bytes that they are: text would be decoded and encoded again on the way.
+        // Bodies are sent as bytes, because text would be decoded and encoded again.
         batch.Add(
             Sql,
             new NpgsqlParameter<Guid[]> { TypedValue = [.. messages.Select(m => m.MessageId)] },
@@ -62,13 +62,13 @@ public sealed class Outbox(NpgsqlDataSource database)
             new NpgsqlParameter<string?[]> { TypedValue = [.. messages.Select(m => m.TraceParent)] });
     }
 
-    /// <summary>Lets the relay of this process look for rows now.</summary>
+    /// <summary>Triggers this process's relay to poll for rows now.</summary>
     public void WakeRelay() => _news.Writer.TryWrite(true);
 
-    /// <summary>Waits until there may be rows that were not there when the last wait ended.</summary>
+    /// <summary>Waits until rows may have been added since the last wait ended.</summary>
     internal async Task WaitForRowsAsync(CancellationToken cancellation) => await _news.Reader.ReadAsync(cancellation);
 
-    /// <summary>Rows that wait, and the age of the oldest.</summary>
+    /// <summary>Returns the number of pending rows and the age of the oldest.</summary>
     public async Task<OutboxBacklog> ReadBacklogAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -79,7 +79,7 @@ public sealed class Outbox(NpgsqlDataSource database)
         return await database.QuerySingleAsync<OutboxBacklog>(Sql, null, cancellation);
     }
 
-    /// <summary>A message, or a part of one, as the UTF-8 JSON that goes over the bus.</summary>
+    /// <summary>Serializes a message, or part of one, as the UTF-8 JSON that is sent on the bus.</summary>
     public static byte[] Serialize(object message) =>
         JsonSerializer.SerializeToUtf8Bytes(message, message.GetType(), _json);
 
@@ -87,7 +87,7 @@ public sealed class Outbox(NpgsqlDataSource database)
     public static T Deserialize<T>(string json) => JsonSerializer.Deserialize<T>(json, _json)
         ?? throw new ArgumentException("There is no message in it.", nameof(json));
 
-    /// <summary>The same for a type that is known only at run time.</summary>
+    /// <summary>Deserializes a message whose type is known only at run time.</summary>
     public static object Deserialize(byte[] json, Type type) => JsonSerializer.Deserialize(json, type, _json)
         ?? throw new ArgumentException("There is no message in it.", nameof(json));
 
@@ -102,12 +102,12 @@ public sealed class Outbox(NpgsqlDataSource database)
     private static string TypeName(Type type) => $"{type.FullName}, {type.Assembly.GetName().Name}";
 }
 
-/// <summary>What waits in the outbox.</summary>
+/// <summary>The size and age of the outbox backlog.</summary>
 public sealed record OutboxBacklog
 {
     /// <summary>Messages not yet published.</summary>
     public required long Rows { get; init; }
 
-    /// <summary>Age of the oldest in seconds; 0 when none waits.</summary>
+    /// <summary>The age of the oldest message in seconds, or 0 if the outbox is empty.</summary>
     public required double OldestSeconds { get; init; }
 }

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.ServiceDefaults.Messaging;
 
-/// <summary>Shows how many messages wait in the outbox and for how long.</summary>
+/// <summary>Reports how many messages are waiting in the outbox and for how long.</summary>
 internal sealed class OutboxCheck(Outbox outbox) : IHealthCheck
 {
     private const double SlowSeconds = 30;

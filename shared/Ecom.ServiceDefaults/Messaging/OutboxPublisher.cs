@@ -6,8 +6,9 @@ using RabbitMQ.Client;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Publishes outbox rows over a channel of its own, each until the broker confirmed it. Many of a type and
-/// trace also go out as a bundle, which <see cref="BundleRoute"/> gives to queues in their place.
+/// Publishes outbox rows on a dedicated channel and waits for the broker's confirms. Runs of rows with the same type
+/// and trace are also published as a bundle, which <see cref="BundleRoute"/> delivers to queues instead of the
+/// individual messages.
 /// </summary>
 internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
 {
@@ -21,11 +22,13 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
 
     public ValueTask DisposeAsync() => channel.DisposeAsync();
 
-    /// <summary>Returns when all are confirmed. What fails may have been published all the same.</summary>
-    /// <param name="rows">What to publish.</param>
+    /// <summary>
+    /// Publishes rows and waits until all are confirmed. Rows may have been published even if this fails.
+    /// </summary>
+    /// <param name="rows">The rows to publish.</param>
     /// <param name="bundled">Exchanges of the types that may be bundled.</param>
-    /// <param name="now">When they are sent.</param>
-    /// <param name="cancellation">Stops waiting.</param>
+    /// <param name="now">The sent time for the envelopes.</param>
+    /// <param name="cancellation">Cancels the wait for confirms.</param>
     public async Task PublishAsync(
         IReadOnlyList<OutboxRow> rows, IReadOnlySet<string> bundled, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -34,7 +37,7 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
             .Concat(deliveries.Where(some => some.Length > 1).Select(some => BundleRoute.ExchangeOf(some[0].Exchange)));
         foreach (var exchange in exchanges.Where(exchange => !_declared.Contains(exchange)))
         {
-            // As MassTransit declares it; a message that nobody consumes yet has no exchange either.
+            // Declared the same way as by MassTransit, because a message type without consumers has no exchange yet.
             await channel.ExchangeDeclareAsync(
                 exchange, ExchangeType.Fanout, durable: true, cancellationToken: cancellation);
             _declared.Add(exchange);
@@ -44,7 +47,7 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
             some is [var row] ? PublishAsync(row, now, cancellation) : PublishAsync(some, now, cancellation)));
     }
 
-    /// <summary>Puts a message of a bundle into one queue; returns when the broker confirmed it.</summary>
+    /// <summary>Sends one message from a bundle to a queue and waits for the broker's confirm.</summary>
     public async Task SendAsync(
         string queue, string exchange, BundleItem item, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -53,7 +56,10 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
         await channel.BasicPublishAsync(string.Empty, queue, mandatory: true, properties, envelope, cancellation);
     }
 
-    /// <summary>Bundles and single rows. Those of a type keep their order: only neighbours are bundled.</summary>
+    /// <summary>
+    /// Groups rows into bundles and single deliveries. Only consecutive rows of a type are bundled, which preserves
+    /// their order.
+    /// </summary>
     internal static OutboxRow[][] Deliveries(IReadOnlyList<OutboxRow> rows, IReadOnlySet<string> bundled)
     {
         var runs = new List<List<OutboxRow>>();
@@ -88,7 +94,7 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
         using var span = StartSpan(bundle[0]);
         span?.SetTag("messaging.batch.message_count", bundle.Length);
 
-        // The bundle comes last: a queue that is just being switched to bundles then misses nothing.
+        // The bundle is published last, so that a queue that is switching to bundles misses nothing.
         var id = Guid.CreateVersion7(now);
         var properties = PropertiesOf(id, span);
         (properties.Headers ??= new Dictionary<string, object?>())[BundleRoute.SizeHeader] = bundle.Length;

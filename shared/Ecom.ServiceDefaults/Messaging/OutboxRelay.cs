@@ -9,12 +9,12 @@ using Npgsql;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Publishes what waits in the outbox: claims rows, publishes them with confirms, deletes them, all in one
-/// transaction, so that a crash publishes again rather than never. Woken by writers and by the watch.
+/// Publishes the outbox. It claims, publishes with confirms and deletes rows in one transaction, so a crash causes
+/// duplicates rather than losses. Writers and the outbox monitor trigger it.
 /// </summary>
 /// <remarks>
-/// Several workers, each with a channel of its own and at most <see cref="RowsAtOnce"/> unconfirmed messages; they and
-/// other replicas skip each other's rows. One of them waits, and starts the others while there is more than a batch.
+/// Each worker has its own channel and at most <see cref="RowsAtOnce"/> unconfirmed messages. Workers and replicas skip
+/// each other's rows. One worker waits for rows and starts the others while more than one batch is pending.
 /// </remarks>
 internal sealed partial class OutboxRelay(
     NpgsqlDataSource database,
@@ -25,8 +25,8 @@ internal sealed partial class OutboxRelay(
     TimeProvider clock,
     ILogger<OutboxRelay> logger) : BackgroundService
 {
-    /// <summary>Takes the first rows that nobody else holds, out of however many.</summary>
-    /// <remarks>Deleted at once: the rows are back if the transaction does not commit.</remarks>
+    /// <summary>Claims the first rows that are not locked, regardless of the table's size.</summary>
+    /// <remarks>The rows are deleted immediately and reappear if the transaction does not commit.</remarks>
     internal const string Claim = """
         with claimed as (
             delete from outbox
@@ -35,11 +35,11 @@ internal sealed partial class OutboxRelay(
         select message_id, message_type, body, trace_parent from claimed order by position
         """;
 
-    /// <summary>What holds for the transaction of <see cref="Claim"/>.</summary>
+    /// <summary>The settings for the transaction of <see cref="Claim"/>.</summary>
     /// <remarks>
-    /// The deletion need not wait for the disk: a crash of the server may bring rows back, and they are published
-    /// again. The statement is planned while the table is empty, when reading all of it looks cheapest; that plan would
-    /// stay. One plan serves every batch: to make a new one took as long as to run it.
+    /// The deletion need not be flushed to disk: if a server crash restores rows, they are published again. Sequential
+    /// scans are avoided because the statement is planned while the table is empty, and that plan would be cached. One
+    /// generic plan serves every batch, because planning took as long as executing.
     /// </remarks>
     internal const string ClaimSettings = $"select set_config('synchronous_commit', 'off', true), {Planner.OnePlan}";
 
@@ -82,8 +82,8 @@ internal sealed partial class OutboxRelay(
         }
     }
 
-    // Channels live as long as the gate need not look again. While the broker confirms one batch, what came meanwhile
-    // is already on its way as the next.
+    // The channels are reused until the gate has to check again. While the broker confirms one batch, the next is
+    // already being published.
     private async Task RelayWhileOpenAsync(CancellationToken cancellation)
     {
         await using var first = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
@@ -116,7 +116,7 @@ internal sealed partial class OutboxRelay(
         await unconfirmed;
     }
 
-    // A backlog: workers until none is left.
+    // Runs a worker until the backlog is drained.
     private async Task HelpAsync(CancellationToken cancellation)
     {
         await using var publisher = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
@@ -127,11 +127,11 @@ internal sealed partial class OutboxRelay(
         }
     }
 
-    // Claims rows; tells how many, and when they are confirmed and gone.
+    // Claims rows and returns their count and a task that completes when they are confirmed and deleted.
     private async Task<(int Rows, Task Confirmed)> BeginBatchAsync(
         OutboxPublisher publisher, CancellationToken cancellation)
     {
-        // A transaction that was not committed ends with its connection.
+        // Disposing the connection rolls back an uncommitted transaction.
         var connection = await database.OpenConnectionAsync(cancellation);
         try
         {

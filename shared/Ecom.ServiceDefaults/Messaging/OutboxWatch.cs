@@ -5,8 +5,8 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Looks each second how many messages wait in the outbox, and shows it as metrics. A look counts the rows: 20 ms for
-/// 200,000 of them, whose bodies it does not touch.
+/// Counts the messages in the outbox every second and reports them as metrics. Counting 200,000 rows takes 20 ms and
+/// does not read their bodies.
 /// </summary>
 public sealed class OutboxWatch(Outbox outbox, ILogger<OutboxWatch> logger)
     : Follower("the outbox", TimeSpan.FromSeconds(1), logger)
@@ -21,7 +21,7 @@ public sealed class OutboxWatch(Outbox outbox, ILogger<OutboxWatch> logger)
 
     private long _rows;
 
-    /// <summary>Messages that waited at the last look that succeeded; 0 before the first.</summary>
+    /// <summary>The number of pending messages at the last successful poll, or 0 before the first.</summary>
     public long Rows => Volatile.Read(ref _rows);
 
     /// <inheritdoc />
@@ -33,7 +33,7 @@ public sealed class OutboxWatch(Outbox outbox, ILogger<OutboxWatch> logger)
         _oldestAge.Record(backlog.OldestSeconds);
         if (backlog.Rows > 0)
         {
-            // They may be those of a replica that died.
+            // The rows may have been left by a replica that died.
             outbox.WakeRelay();
         }
     }

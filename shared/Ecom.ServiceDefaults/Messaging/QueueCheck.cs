@@ -6,8 +6,9 @@ using RabbitMQ.Client.Exceptions;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Healthy when each queue of this service has a consumer: a connection alone says nothing, consumers can vanish
-/// behind it. Shows depth, consumers and failed messages of each, and what waits in the delay queues to be tried again.
+/// Reports healthy if each of this service's queues has a consumer. A connection is not enough, because consumers can
+/// disappear while it stays open. Also reports each queue's depth, consumers and failed messages, and the messages in
+/// the delay queues.
 /// </summary>
 internal sealed class QueueCheck(
     Broker broker,
@@ -32,7 +33,7 @@ internal sealed class QueueCheck(
         }
     }
 
-    // An unknown number is not none. That the database is away is for its own check to say.
+    // An unknown count must not read as empty. The database's own check reports that it is unavailable.
     private static async Task<long> CountAsync(TableQueue table, CancellationToken cancellation)
     {
         try
@@ -71,7 +72,7 @@ internal sealed class QueueCheck(
             data[name] = new { messages = waiting?.Messages ?? 0, delaySeconds = delay.TotalSeconds };
         }
 
-        // Last, since messages move here from the queues.
+        // Counted last, because messages move from the queues to these tables.
         foreach (var table in tables)
         {
             data[table.Name] = new { messages = await CountAsync(table, cancellation) };

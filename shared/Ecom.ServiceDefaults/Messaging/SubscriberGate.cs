@@ -6,13 +6,12 @@ using Npgsql;
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Holds the relay until every subscriber's queue exists and is bound: RabbitMQ confirms also what no queue
-/// receives.
+/// Blocks the relay until every subscriber's queue exists and is bound, because RabbitMQ also confirms messages that no
+/// queue receives.
 /// </summary>
 /// <remarks>
-/// A queue seen with a consumer has its bindings (MassTransit consumes only after it has bound) and they are durable:
-/// from then on
-/// it counts as long as it exists, with or without consumers.
+/// MassTransit binds a queue before consuming it, and bindings are durable. Once a queue has been seen with a consumer,
+/// it therefore counts as bound for as long as it exists.
 /// </remarks>
 internal sealed partial class SubscriberGate(
     IOptions<MessagingOptions> options,
@@ -24,7 +23,7 @@ internal sealed partial class SubscriberGate(
     private static readonly TimeSpan _recheck = TimeSpan.FromSeconds(30);
     private DateTimeOffset _openUntil;
 
-    /// <summary>Whether the last look is recent enough to publish.</summary>
+    /// <summary>Whether the last check is recent enough to publish.</summary>
     public bool IsOpen => clock.GetUtcNow() < _openUntil;
 
     public async Task WaitAsync(CancellationToken cancellation)
@@ -49,7 +48,7 @@ internal sealed partial class SubscriberGate(
         _openUntil = clock.GetUtcNow() + _recheck;
     }
 
-    /// <summary>Shuts the gate, so that the next publication looks again.</summary>
+    /// <summary>Closes the gate, so that the next publish checks again.</summary>
     public void Close() => _openUntil = default;
 
     private async Task<string?> FindMissingAsync(CancellationToken cancellation)
@@ -62,7 +61,7 @@ internal sealed partial class SubscriberGate(
             var state = await broker.ReadQueueAsync(queue, cancellation);
             if (state is null && confirmed.Contains(queue))
             {
-                // Another broker, or one that lost its data: the queue comes back, and its bindings a moment later.
+                // The broker was replaced or lost its data. The queue will reappear shortly before its bindings do.
                 await connection.ExecuteAsync(
                     "delete from outbox_subscribers where queue = @queue", new { queue }, cancellation);
             }

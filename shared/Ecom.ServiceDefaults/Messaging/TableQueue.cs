@@ -1,9 +1,9 @@
 namespace Ecom.ServiceDefaults.Messaging;
 
 /// <summary>
-/// Messages that consumers took from the broker and keep in a table for later. Register it, and health shows them
-/// among the queues: whoever waits until everything is processed waits for them too.
+/// Describes messages that consumers have moved from the broker to a table for later processing. Once registered, they
+/// appear among the queues in the health report, so that callers waiting for all work to finish also wait for them.
 /// </summary>
-/// <param name="Name">What health calls it.</param>
-/// <param name="CountAsync">How many wait.</param>
+/// <param name="Name">The name in the health report.</param>
+/// <param name="CountAsync">Counts the waiting messages.</param>
 public sealed record TableQueue(string Name, Func<CancellationToken, Task<long>> CountAsync);

@@ -1,6 +1,4 @@
 namespace Ecom.ServiceDefaults.Messaging;
 
-/// <summary>
-/// The message can never be processed, however often it is tried: it goes to the error queue at once.
-/// </summary>
+/// <summary>Thrown for a message that can never be processed. It goes to the error queue without retries.</summary>
 public sealed class UnusableMessageException(string message) : Exception(message);

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Online;
 
 /// <summary>
-/// Ends a service whose features count other events than the shop now names. Whoever runs services starts one that
-/// ended again; it then builds these features from the history, while the others go on being served.
+/// Stops the service when the shop changes which events its features count. The supervisor restarts it, and it then
+/// builds those features from history while it continues to serve the others.
 /// </summary>
 internal sealed partial class CountedEventsWatch(
     Shop shop, IHostApplicationLifetime lifetime, ILogger<CountedEventsWatch> logger) : IHostedService
@@ -33,6 +33,6 @@ internal sealed partial class CountedEventsWatch(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "The shop counts other events now ({Events}): the service ends, to start again with them")]
+        Message = "The shop's counted events changed to {Events}: exiting to restart with them")]
     private partial void LogChanged(string events);
 }

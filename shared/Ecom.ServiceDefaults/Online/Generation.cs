@@ -2,64 +2,78 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.ServiceDefaults.Online;
 
-/// <summary>A generation of online state in Redis: a row of the service's table <c>generations</c>.</summary>
+/// <summary>
+/// A generation is one complete copy of a service's online state in Redis. It is stored as a row of the table
+/// <c>generations</c>.
+/// </summary>
 public sealed record Generation
 {
-    /// <summary>Its number, from 1; part of the Redis keys.</summary>
+    /// <summary>The generation's number, starting at 1. It is part of the Redis keys.</summary>
     public required int Number { get; init; }
 
-    /// <summary>active, building, retired or dropped.</summary>
+    /// <summary>One of "active", "building", "retired" or "dropped".</summary>
     public required string State { get; init; }
 
-    /// <summary>Version of the definitions that it was filled with.</summary>
+    /// <summary>The version of the definitions that it was built with.</summary>
     public required string Definitions { get; init; }
 
-    /// <summary>Whether Redis lost something of it: values read from it may be too small.</summary>
+    /// <summary>Whether Redis lost part of its data, so that values read from it may be too small.</summary>
     public bool IsLost => LostAt is not null;
 
-    /// <summary>When a loss was noticed; null if none was.</summary>
+    /// <summary>When a data loss was detected, or null if there was none.</summary>
     public DateTimeOffset? LostAt { get; init; }
 
-    /// <summary>What a rebuild has put in so far; its own unit, see <see cref="Expected"/>.</summary>
+    /// <summary>
+    /// The number of records that a rebuild has written so far, in the same unit as <see cref="Expected"/>.
+    /// </summary>
     public required long Done { get; init; }
 
-    /// <summary>What a rebuild has to put in; null while it does not know.</summary>
+    /// <summary>The number of records that a rebuild must write, or null while it is unknown.</summary>
     public long? Expected { get; init; }
 
-    /// <summary>What a rebuild will still take at its recent pace; null if none runs, or it cannot tell.</summary>
+    /// <summary>
+    /// The estimated seconds until the rebuild ends at its recent rate. Null if none is running or there is no
+    /// estimate.
+    /// </summary>
     public double? SecondsLeft { get; init; }
 
-    /// <summary>Entities that were compared with the generation before, if the rebuild was asked to.</summary>
+    /// <summary>The number of entities compared with the previous generation, if verification was requested.</summary>
     public int? Compared { get; init; }
 
-    /// <summary>How many of the compared ones differed in any bit.</summary>
+    /// <summary>The number of compared entities that were not identical.</summary>
     public int? Differing { get; init; }
 
-    /// <summary>When it was begun.</summary>
+    /// <summary>When the generation was created.</summary>
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>When it changed its state, or had to be filled again.</summary>
+    /// <summary>When its state last changed or its rebuild was restarted.</summary>
     public required DateTimeOffset ChangedAt { get; init; }
 
-    /// <summary>Seconds since then, by the database's clock, which all replicas share.</summary>
+    /// <summary>The seconds since the last change, by the database's clock, which all replicas share.</summary>
     public required double AgeSeconds { get; init; }
 
-    /// <summary>The <see cref="Storage.RedisEpoch"/> of its data; null if Redis was down when it was begun.</summary>
+    /// <summary>
+    /// The <see cref="Storage.RedisEpoch"/> of its data, or null if Redis was down when it was created.
+    /// </summary>
     [JsonIgnore]
     public string? Epoch { get; init; }
 
-    /// <summary>All before this is in; null for nothing. What it means is the job's.</summary>
+    /// <summary>
+    /// The point from which an interrupted rebuild resumes, or null to start over. The job defines its format.
+    /// </summary>
     /// <remarks>It may name a customer, so it is cleared when the rebuild ends.</remarks>
     [JsonIgnore]
     public string? Reached { get; init; }
 
-    /// <summary>Entities to compare with the generation before it is switched to; 0 is none.</summary>
+    /// <summary>
+    /// The number of entities to compare with the previous generation before switching, or 0 for none.
+    /// </summary>
     [JsonIgnore]
     public int Verify { get; init; }
 }
 
-/// <summary>How far a rebuild is.</summary>
-/// <param name="Done">What it has put in.</param>
-/// <param name="Expected">What it has to put in; null while it does not know.</param>
-/// <param name="Reached">Where it goes on if it is interrupted now; null for where it was.</param>
+/// <summary>The progress of a rebuild.</summary>
+/// <param name="Done">The number of records written.</param>
+/// <param name="Expected">The number of records to write, or null while it is unknown.</param>
+/// <param name="Reached">The point to resume from after an interruption, or null to keep the previous one.</param>
 public readonly record struct RebuildProgress(long Done, long? Expected, string? Reached);

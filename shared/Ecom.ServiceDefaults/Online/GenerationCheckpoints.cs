@@ -98,7 +98,7 @@ public sealed partial class GenerationCheckpoints(
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Generation {Generation} holds more than the database, which was restored: replacing it")]
+        Message = "Generation {Generation} is ahead of the restored database: replacing it")]
     private partial void LogAhead(int generation);
 
     // A position that becomes a checkpoint once the transactions that began before it have ended.

@@ -6,8 +6,8 @@ using StackExchange.Redis;
 namespace Ecom.ServiceDefaults.Online;
 
 /// <summary>
-/// Deletes the keys of generations that were replaced. It is a job of its own because a large generation takes long,
-/// and a recovery must not wait for that.
+/// Deletes the keys of replaced generations. It is a separate job because deleting a large generation is slow and must
+/// not delay a recovery.
 /// </summary>
 internal sealed class GenerationDropJob(
     Generations generations,
@@ -21,7 +21,7 @@ internal sealed class GenerationDropJob(
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        // One that was given up may still be written by its rebuild, until a later one is active.
+        // An abandoned generation may still be written by its rebuild until a later one is active.
         var unused = generations.Retired.Where(
             one => one.Number < generations.Active.Number && one.AgeSeconds >= RebuildJob.Delay.TotalSeconds);
         foreach (var retired in unused)
@@ -41,7 +41,7 @@ internal sealed class GenerationDropJob(
         var keys = primary.KeysAsync(database.Database, pattern, KeysAtOnce);
         await foreach (var page in keys.Chunk(KeysAtOnce).WithCancellation(cancellation))
         {
-            // A cluster takes the keys of one slot in a command. A single server has no slots, and takes them all.
+            // In a cluster, one command can only contain keys of one slot. A single server accepts them all together.
             await Task.WhenAll(page.GroupBy(redis.GetHashSlot).Select(slot => database.KeyDeleteAsync([.. slot])));
         }
     }

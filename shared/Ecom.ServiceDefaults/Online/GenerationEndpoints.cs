@@ -9,14 +9,14 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Ecom.ServiceDefaults.Online;
 
-/// <summary>What operations watch and start: generations of what Redis remembers.</summary>
+/// <summary>Lets operators list and rebuild the generations of online state in Redis.</summary>
 public static class GenerationEndpoints
 {
     private const int MostVerified = 100_000;
 
     /// <summary>Maps <c>/v1/generations</c>.</summary>
     /// <param name="app">The service.</param>
-    /// <param name="source">What a rebuild reads, for the reference page: "history".</param>
+    /// <param name="source">The source that a rebuild reads, for the API reference, for example "history".</param>
     public static void MapGenerations(this IEndpointRouteBuilder app, string source)
     {
         app.MapGet("/v1/generations", GetGenerations)

@@ -6,13 +6,15 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Online;
 
 /// <summary>
-/// Keeps every replica's view of the generations fresh, and notices when Redis lost their data; knows them before the
-/// first message is taken.
+/// Refreshes each replica's view of the generations and detects when Redis has lost their data. The first read
+/// completes before any message is consumed.
 /// </summary>
 /// <param name="generations">The generations.</param>
-/// <param name="epochs">Tells of losses.</param>
-/// <param name="definitions">Version of the definitions that the service has; another one begins a generation.</param>
-/// <param name="logger">Where losses are logged.</param>
+/// <param name="epochs">Detects data loss in Redis.</param>
+/// <param name="definitions">
+/// The version of the service's definitions. A changed version starts a new generation.
+/// </param>
+/// <param name="logger">The logger.</param>
 public sealed partial class GenerationWatch(
     Generations generations, RedisEpoch epochs, string definitions, ILogger<GenerationWatch> logger)
     : Follower("the generations", TimeSpan.FromSeconds(1), logger)
@@ -21,7 +23,7 @@ public sealed partial class GenerationWatch(
     private static readonly Counter<long> _losses = _meter.CreateCounter<long>(
         "ecom.redis.losses", "{loss}", "Times that online state in Redis was lost and had to be rebuilt.");
 
-    /// <summary>Raised on the replica that notices a loss.</summary>
+    /// <summary>Raised on the replica that detects a loss.</summary>
     internal event Action? Lost;
 
     /// <summary>Version of the definitions that the service has.</summary>
@@ -35,7 +37,7 @@ public sealed partial class GenerationWatch(
         var newest = (await generations.ListAsync(cancellationToken))[0];
         if (newest.Definitions != definitions)
         {
-            // An interrupted rebuild would go on, and half of it would follow the old definitions.
+            // Otherwise an interrupted rebuild would resume with half of its data built from the old definitions.
             await generations.GiveUpAsync(newest.Number, cancellationToken);
             await generations.BeginAsync(definitions, epoch, verify: 0, cancellationToken);
             LogChanged(newest.Definitions, definitions);
@@ -69,6 +71,6 @@ public sealed partial class GenerationWatch(
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Redis restarted or lost data: answers are degraded until generation {Generation} is whole again")]
+        Message = "Redis restarted or lost data: responses are degraded until generation {Generation} is recovered")]
     private partial void LogLost(int generation);
 }

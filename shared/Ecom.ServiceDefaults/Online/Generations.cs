@@ -4,38 +4,38 @@ using Npgsql;
 namespace Ecom.ServiceDefaults.Online;
 
 /// <summary>
-/// Which generations of online state exist: the service's table <c>generations</c>. One is active, one may be building
-/// at the same time.
+/// Tracks the generations of online state in the service's table <c>generations</c>. One is active, and at most one
+/// other is building.
 /// </summary>
 /// <remarks>
-/// Whoever writes online state asks <see cref="RefreshIfOldAsync"/> before and writes <see cref="Written"/>, while it
-/// holds the lock that <see cref="RebuildJob"/> waits for: then no write misses a generation that is being filled.
+/// A writer must call <see cref="RefreshIfOldAsync"/> and then write to all of <see cref="Written"/> while holding the
+/// lock that <see cref="RebuildJob"/> waits for. This ensures that no write misses a generation that is being built.
 /// </remarks>
 public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
 {
-    // A generation is filled later than this after it was begun: by then every writer knows it.
+    // Filling starts later than this after a generation is created, so every writer knows about it by then.
     private static readonly TimeSpan _oldAfter = TimeSpan.FromSeconds(3);
 
     private readonly Lock _replacing = new();
     private readonly RebuildEstimate _estimate = new();
     private volatile View? _view;
 
-    /// <summary>Numbers of the generations that are written, the active one, which is read, first.</summary>
+    /// <summary>The numbers of the generations to write to. The first is the active one, which serves reads.</summary>
     /// <exception cref="InvalidOperationException">They have not been read yet.</exception>
     public IReadOnlyList<int> Written => Current.Written;
 
-    /// <summary>The active generation as it was read last.</summary>
+    /// <summary>The active generation as of the last refresh.</summary>
     public Generation Active => Current.Active;
 
-    /// <summary>The generation that is building, as it was read last; null if none is.</summary>
+    /// <summary>The building generation as of the last refresh, or null if there is none.</summary>
     public Generation? Building => _view?.Building;
 
-    /// <summary>Generations whose keys are still to be deleted, as they were read last.</summary>
+    /// <summary>The generations whose keys have not been deleted yet, as of the last refresh.</summary>
     public IReadOnlyList<Generation> Retired => _view?.Retired ?? [];
 
     private View Current => _view ?? throw new InvalidOperationException("Generations have not been read yet.");
 
-    /// <summary>Reads which generations are active and building; every second on every replica.</summary>
+    /// <summary>Reloads the active and building generations. Every replica calls this once a second.</summary>
     public async Task RefreshAsync(CancellationToken cancellation)
     {
         var began = clock.GetTimestamp();
@@ -53,13 +53,13 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         }
     }
 
-    /// <summary>Reads them again if the last reading is older than three seconds.</summary>
+    /// <summary>Refreshes the generations if the last refresh is more than three seconds old.</summary>
     public ValueTask RefreshIfOldAsync(CancellationToken cancellation) =>
         _view is { } view && clock.GetElapsedTime(view.ReadAt) < _oldAfter
             ? ValueTask.CompletedTask
             : new ValueTask(RefreshAsync(cancellation));
 
-    /// <summary>The newest twenty, newest first.</summary>
+    /// <summary>Lists the twenty newest generations, newest first.</summary>
     public async Task<IReadOnlyList<Generation>> ListAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -73,10 +73,10 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         return [.. (await database.QueryAsync<Generation>(Sql, null, cancellation)).Select(_estimate.Add)];
     }
 
-    /// <summary>Makes the first generation, active at once; nothing if there is one.</summary>
+    /// <summary>Creates the first generation as active, unless it exists.</summary>
     /// <param name="definitions">Version of the definitions.</param>
-    /// <param name="epoch">Epoch of Redis; null while it is down.</param>
-    /// <param name="cancellation">Ends the query.</param>
+    /// <param name="epoch">The Redis epoch, or null while Redis is down.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     public Task EnsureFirstAsync(string definitions, string? epoch, CancellationToken cancellation)
     {
         const string Sql = """
@@ -88,11 +88,13 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         return ExecuteAsync(Sql, new { definitions, epoch }, cancellation);
     }
 
-    /// <summary>Begins a new generation; nothing if one is building already.</summary>
+    /// <summary>Starts a new generation, unless one is already building.</summary>
     /// <param name="definitions">Version of the definitions.</param>
-    /// <param name="epoch">Epoch of Redis; null while it is down.</param>
-    /// <param name="verify">Entities to compare with the active generation before the switch; 0 is none.</param>
-    /// <param name="cancellation">Ends the query.</param>
+    /// <param name="epoch">The Redis epoch, or null while Redis is down.</param>
+    /// <param name="verify">
+    /// The number of entities to compare with the active generation before switching, or 0 for none.
+    /// </param>
+    /// <param name="cancellation">The cancellation token.</param>
     public async Task BeginAsync(string definitions, string? epoch, int verify, CancellationToken cancellation)
     {
         const string Sql = """
@@ -106,7 +108,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         await RefreshAsync(cancellation);
     }
 
-    /// <summary>Gives a generation up that is building: what is in it is deleted.</summary>
+    /// <summary>Abandons a building generation, so that its keys are deleted.</summary>
     public Task GiveUpAsync(int generation, CancellationToken cancellation) => ExecuteAsync(
         """
         update generations set state = 'retired', changed_at = now(), reached = null
@@ -115,7 +117,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         new { generation },
         cancellation);
 
-    /// <summary>Gives up a generation that is building, and begins an empty one like it.</summary>
+    /// <summary>Abandons a building generation and starts an empty one with the same settings.</summary>
     public Task ReplaceAsync(int generation, CancellationToken cancellation) => ExecuteAsync(
         """
         with old as (
@@ -129,8 +131,8 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         cancellation);
 
     /// <summary>
-    /// Notes that the active generation lacks something that no life of Redis had: answers are degraded until it is
-    /// replaced.
+    /// Records that the active generation is missing data that cannot be repaired in place. Responses are degraded
+    /// until it is replaced.
     /// </summary>
     public async Task MarkLostAsync(CancellationToken cancellation)
     {
@@ -141,8 +143,8 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         await RefreshAsync(cancellation);
     }
 
-    /// <summary>Notes that a lost generation is whole again, in an epoch of Redis.</summary>
-    /// <returns>False, and nothing is changed, if it was marked as lost for another reason meanwhile.</returns>
+    /// <summary>Records that a lost generation has been recovered in the given Redis epoch.</summary>
+    /// <returns>False, with nothing changed, if it has since been marked as lost for another reason.</returns>
     public async Task<bool> KeepAsync(Generation lost, string epoch, CancellationToken cancellation)
     {
         const string Sql = """
@@ -156,10 +158,10 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     }
 
     /// <summary>
-    /// Notes the epoch of Redis. If it is not that of the active generation, that one is lost; one that was building is
-    /// filled again.
+    /// Applies the current Redis epoch. An active generation from another epoch is marked as lost, and a building one
+    /// is restarted.
     /// </summary>
-    /// <returns>Whether the active generation was lost, and nobody had noticed.</returns>
+    /// <returns>True if this call was the first to detect that the active generation is lost.</returns>
     public async Task<bool> FollowEpochAsync(string epoch, CancellationToken cancellation)
     {
         const string Lock = "select pg_advisory_xact_lock(hashtext('generations ' || current_schema()))";
@@ -189,8 +191,8 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         return lost > 0;
     }
 
-    /// <summary>Notes how far a rebuild is.</summary>
-    /// <returns>False when it is to begin again, or to stop: Redis lost what was filled.</returns>
+    /// <summary>Records the progress of a rebuild.</summary>
+    /// <returns>False if the rebuild must restart or stop because Redis lost its data.</returns>
     public async Task<bool> AdvanceAsync(
         Generation building, RebuildProgress progress, CancellationToken cancellation)
     {
@@ -205,7 +207,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             cancellation) == 1;
     }
 
-    /// <summary>Notes what a comparison with the generation before gave.</summary>
+    /// <summary>Records the result of a comparison with the previous generation.</summary>
     public Task NoteComparisonAsync(int generation, int compared, int differing, CancellationToken cancellation) =>
         ExecuteAsync(
             "update generations set compared = @compared, differing = @differing where generation = @generation",
@@ -213,7 +215,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             cancellation);
 
     /// <summary>Makes a filled generation the active one and retires its predecessor.</summary>
-    /// <returns>False, and nothing is changed, when Redis lost what was filled.</returns>
+    /// <returns>False, with nothing changed, if Redis lost the generation's data.</returns>
     public async Task<bool> ActivateAsync(Generation building, CancellationToken cancellation)
     {
         const string Lock = "select pg_advisory_xact_lock(hashtext('generations ' || current_schema()))";
@@ -238,7 +240,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         return true;
     }
 
-    /// <summary>Notes that the keys of a retired generation are deleted.</summary>
+    /// <summary>Records that the keys of a retired generation have been deleted.</summary>
     public Task MarkDroppedAsync(int generation, CancellationToken cancellation) => ExecuteAsync(
         """
         update generations set state = 'dropped', changed_at = now()

@@ -3,14 +3,14 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Ecom.ServiceDefaults.Online;
 
-/// <summary>State in Redis that cannot be lost, because it can be rebuilt.</summary>
+/// <summary>Registers online state: data in Redis that can be rebuilt if it is lost.</summary>
 public static class OnlineStateExtensions
 {
     /// <summary>
-    /// Adds the generations of a service's online state and the watch that notices when Redis lost them. Needs
-    /// AddPostgres, AddRedis and a table <c>generations</c>; call it before AddMessaging: the first message must find
-    /// the generations known. The service adds its own <see cref="RebuildJob"/>, and tells
-    /// <see cref="RebuildPace"/> of its reads and writes.
+    /// Adds the generations of a service's online state and the monitor that detects data loss in Redis. Requires
+    /// AddPostgres, AddRedis and a table <c>generations</c>. Call it before AddMessaging, so that the generations are
+    /// loaded before the first message. The service adds its own <see cref="RebuildJob"/> and reports its reads and
+    /// writes to <see cref="RebuildPace"/>.
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="definitions">Version of the definitions of the state.</param>

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.ServiceDefaults.Online;
 
-/// <summary>Shows how far a full rebuild is and how long it will take, from what is known without a query.</summary>
+/// <summary>Reports the progress and remaining time of a full rebuild from cached state, without a query.</summary>
 internal sealed class RebuildCheck(Generations generations) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(
@@ -17,7 +17,7 @@ internal sealed class RebuildCheck(Generations generations) : IHealthCheck
         return HealthCheckResult.Degraded(Text($"Building generation {building.Number}: {progress}."), data: data);
     }
 
-    /// <summary>Progress for people, such as "5 of 9 records, about 4 s left", and for programs.</summary>
+    /// <summary>Formats progress as text, such as "5 of 9 records, about 4 s left", and as structured data.</summary>
     internal static (string Text, Dictionary<string, object> Data) Describe(
         long done, long? expected, string unit, double? secondsLeft)
     {

@@ -1,8 +1,8 @@
 namespace Ecom.ServiceDefaults.Online;
 
 /// <summary>
-/// How long a rebuild will still take, by its pace in the last twenty seconds. Its age says little: it may have waited
-/// for a backlog, or for a service that was down overnight. Thread-safe.
+/// Estimates the remaining time of a rebuild from its rate over the last twenty seconds. Its age is a poor guide,
+/// because it may have waited for a backlog or for a service that was down overnight. Thread-safe.
 /// </summary>
 internal sealed class RebuildEstimate
 {
@@ -12,12 +12,12 @@ internal sealed class RebuildEstimate
     private readonly Lock _lock = new();
     private readonly List<(DateTimeOffset Began, double Age, long Done)> _readings = [];
 
-    /// <summary>Notes a reading of a generation, and returns it with its time left.</summary>
+    /// <summary>Records a generation's progress and returns the generation with its estimated remaining time.</summary>
     public Generation Add(Generation now) => now.State == "building"
         ? now with { SecondsLeft = Add(now.ChangedAt, now.AgeSeconds, now.Done, now.Expected) }
         : now;
 
-    /// <summary>Notes how far a rebuild is, <paramref name="age"/> seconds after it began.</summary>
+    /// <summary>Records the progress of a rebuild <paramref name="age"/> seconds after it started.</summary>
     /// <returns>The seconds left; null if they are unknown.</returns>
     public double? Add(DateTimeOffset began, double age, long done, long? expected)
     {

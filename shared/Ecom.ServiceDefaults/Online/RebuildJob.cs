@@ -6,29 +6,31 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Online;
 
 /// <summary>
-/// Completes a generation that Redis lost the end of, or replaces it: fills a building generation and makes it the
-/// active one.
+/// Repairs a generation whose latest writes Redis lost, or replaces it by filling a building generation and activating
+/// it.
 /// </summary>
 /// <remarks>
-/// Live messages are written to both generations meanwhile. What is filled carries the message ids of the live ones, so
-/// what comes both ways counts once. A rebuild that died goes on where it was; one whose data Redis lost begins again.
+/// Live messages are written to both generations during a rebuild. Rebuilt records carry the same message ids as live
+/// ones, so a record that arrives both ways counts once. An interrupted rebuild resumes, and one whose data Redis lost
+/// starts over.
 /// </remarks>
 /// <param name="generations">The generations.</param>
-/// <param name="watch">Knows the definitions that this replica has.</param>
-/// <param name="epochs">Tells whether Redis still has what was filled.</param>
-/// <param name="pace">Gives way to live work.</param>
+/// <param name="watch">Provides the version of this replica's definitions.</param>
+/// <param name="epochs">Detects whether Redis has lost the rebuilt data.</param>
+/// <param name="pace">Throttles the rebuild in favour of live work.</param>
 /// <param name="leases">The service's leases.</param>
-/// <param name="logger">Where progress is logged.</param>
+/// <param name="logger">The logger.</param>
 public abstract partial class RebuildJob(
     Generations generations, GenerationWatch watch, RedisEpoch epochs, RebuildPace pace, Leases leases, ILogger logger)
     : LeasedJob("rebuild", TimeSpan.FromSeconds(1), leases, logger)
 {
     /// <summary>
-    /// How long a generation is written, or no longer read, before it is filled, or deleted: every replica has noticed.
+    /// The time for every replica to notice a change. A generation is filled this long after writes to it start, and
+    /// deleted this long after reads stop.
     /// </summary>
     public static readonly TimeSpan Delay = TimeSpan.FromSeconds(4);
 
-    // Message ids, which keep what comes both ways from counting twice, are kept for seven days.
+    // Message ids, which prevent a record that arrives both ways from counting twice, are retained for seven days.
     private static readonly TimeSpan _longest = TimeSpan.FromDays(6);
 
     private readonly ILogger _logger = logger;
@@ -40,38 +42,39 @@ public abstract partial class RebuildJob(
         return base.StartAsync(cancellationToken);
     }
 
-    /// <summary>
-    /// Puts what was recorded lately into a generation that came back without its last moments, in place.
-    /// </summary>
+    /// <summary>Repairs a generation in place by reapplying the recent records that Redis lost.</summary>
     /// <param name="lost">The generation.</param>
-    /// <param name="epoch">The epoch of Redis now.</param>
-    /// <param name="cancellation">Ends it; it is called again.</param>
-    /// <returns>What was put in; null if that would not make it whole: it is replaced.</returns>
+    /// <param name="epoch">The current Redis epoch.</param>
+    /// <param name="cancellation">Cancels the repair, which is then retried.</param>
+    /// <returns>
+    /// The number of records applied, or null if the generation cannot be repaired and must be replaced.
+    /// </returns>
     protected abstract Task<long?> CompleteAsync(Generation lost, string epoch, CancellationToken cancellation);
 
     /// <summary>
-    /// Waits for every writer that may not know the generation, then puts in what was recorded, from where it had come.
+    /// Waits for writers that may not know about the generation yet, then applies the recorded history from the resume
+    /// point.
     /// </summary>
     /// <param name="building">The generation.</param>
-    /// <param name="progress">Notes how far it is; stop when it answers false.</param>
-    /// <param name="cancellation">Ends it; it is called again.</param>
-    /// <returns>What was put in; null if it could not be filled to the end.</returns>
+    /// <param name="progress">Records progress. The fill must stop when it returns false.</param>
+    /// <param name="cancellation">Cancels the repair, which is then retried.</param>
+    /// <returns>The number of records applied, or null if the fill did not finish.</returns>
     protected abstract Task<long?> FillAsync(
         Generation building, Func<RebuildProgress, Task<bool>> progress, CancellationToken cancellation);
 
-    /// <summary>Compares entities of two generations while nobody writes.</summary>
+    /// <summary>Compares entities in two generations while writes are blocked.</summary>
     /// <returns>How many were compared, and how many differed.</returns>
     protected abstract Task<(int Compared, int Differing)> CompareAsync(
         int active, int building, int limit, CancellationToken cancellation);
 
-    /// <summary>Puts in group after group, as fast as live work allows.</summary>
-    /// <param name="groups">What is to be put in.</param>
-    /// <param name="putIn">Puts a group in and says how many records it had.</param>
+    /// <summary>Applies batches as fast as live work allows.</summary>
+    /// <param name="groups">The batches to apply.</param>
+    /// <param name="putIn">Applies a batch and returns its number of records.</param>
     /// <param name="progress">
-    /// Notes how many records are in, and the last group of them; answers false when the rest is not wanted.
+    /// Records the number of applied records and the last applied batch. It returns false to stop.
     /// </param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <returns>How many records were put in; null if it was stopped.</returns>
+    /// <param name="cancellation">The cancellation token.</param>
+    /// <returns>The number of records applied, or null if it was stopped.</returns>
     protected Task<long?> PutInAsync<T>(
         IAsyncEnumerable<T> groups,
         Func<T, Task<long>> putIn,
@@ -112,7 +115,7 @@ public abstract partial class RebuildJob(
         var hasEarlierLife = lost.Epoch is not null && lost.Epoch != epoch;
         if (!hasEarlierLife || await CompleteAsync(lost, epoch, cancellation) is not { } done)
         {
-            // Nothing if one is building already.
+            // This does nothing if a generation is already building.
             await generations.BeginAsync(lost.Definitions, epoch, verify: 0, cancellation);
         }
         else if (await epochs.ReadAsync() == epoch && await generations.KeepAsync(lost, epoch, cancellation))
@@ -125,13 +128,13 @@ public abstract partial class RebuildJob(
     {
         if (building.Definitions != watch.Definitions)
         {
-            // A failure gives the lease back.
+            // Throwing releases the lease.
             throw new InvalidOperationException(
                 $"Generation {building.Number} has other definitions than this replica, and waits for one that has "
                 + "them. If none runs, restart this one.");
         }
 
-        // Its age starts again with every restart of Redis; its ids do not.
+        // The age resets on every Redis restart, but the retention of message ids does not.
         if (building.ChangedAt.AddSeconds(building.AgeSeconds) - building.CreatedAt > _longest)
         {
             await generations.ReplaceAsync(building.Number, cancellation);
@@ -155,7 +158,7 @@ public abstract partial class RebuildJob(
             await generations.NoteComparisonAsync(building.Number, compared, differing, cancellation);
         }
 
-        // A loss since the first write to it: the watch notes the new epoch, and it is filled again.
+        // If Redis lost data since the first write, the watch records the new epoch and the generation is filled again.
         if (await epochs.ReadAsync() == building.Epoch && await generations.ActivateAsync(building, cancellation))
         {
             LogBuilt(_logger, building.Number, done, Stopwatch.GetElapsedTime(began).TotalSeconds);
@@ -174,12 +177,12 @@ public abstract partial class RebuildJob(
     }
 
     [LoggerMessage(
-        Level = LogLevel.Warning, Message = "Generation {Generation} was begun too long ago to resume: starting again")]
+        Level = LogLevel.Warning, Message = "Generation {Generation} is too old to resume: starting over")]
     private static partial void LogTooOld(ILogger logger, int generation);
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Generation {Generation} is whole again: the last {Count} records were applied again in {Seconds} s")]
+        Message = "Generation {Generation} is recovered: the last {Count} records were reapplied in {Seconds} s")]
     private static partial void LogCompleted(ILogger logger, int generation, long count, double seconds);
 
     [LoggerMessage(

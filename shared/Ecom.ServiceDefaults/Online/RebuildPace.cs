@@ -1,31 +1,31 @@
 namespace Ecom.ServiceDefaults.Online;
 
-/// <summary>Lets a rebuild run at full speed while its service is idle, and give way while it is not.</summary>
-/// <param name="clock">Times groups and pauses.</param>
+/// <summary>Runs a rebuild at full speed while the service is idle and throttles it while there is live work.</summary>
+/// <param name="clock">The clock that times batches and pauses.</param>
 public sealed class RebuildPace(TimeProvider clock)
 {
-    // While Redis takes one group in, the next is read and computed.
+    // While Redis applies one batch, the next is read and computed.
     private const int GroupsAtOnce = 3;
 
-    // A rebuild that gives way works a fifth of the time.
+    // A throttled rebuild works a fifth of the time.
     private const int PauseForEachWork = 4;
 
-    // A group that took very long has waited for something, not worked.
+    // A batch that took very long was waiting rather than working.
     private static readonly TimeSpan _longestPause = TimeSpan.FromSeconds(5);
 
     private volatile bool _hasLiveWork;
 
     /// <summary>
-    /// Whether a rebuild must not give way: answers are degraded until it ends, or it has come to what arrived after it
-    /// began, and would never catch up with a busy shop.
+    /// Returns whether a rebuild must not be throttled. That is the case if responses are degraded until it ends, or if
+    /// it has reached records that arrived after it started and would never catch up with a busy shop.
     /// </summary>
     internal static bool IsUrgent(Generation active, Generation? building) =>
         active.IsLost || building?.Done > building?.Expected;
 
-    /// <summary>Notes that online state is read or written for somebody who waits.</summary>
+    /// <summary>Records that online state is being read or written for a waiting caller.</summary>
     public void NoteLiveWork() => _hasLiveWork = true;
 
-    /// <summary>Whether there was live work since this was asked last.</summary>
+    /// <summary>Returns whether there was live work since the last call.</summary>
     internal bool TakeLiveWork()
     {
         var hadSome = _hasLiveWork;
@@ -33,8 +33,8 @@ public sealed class RebuildPace(TimeProvider clock)
         return hadSome;
     }
 
-    /// <summary>Puts in group after group: some at once, or after live work one, and then a pause.</summary>
-    /// <returns>How many records were put in; null if <paramref name="progress"/> answered false.</returns>
+    /// <summary>Applies batches concurrently, or one at a time with a pause after live work.</summary>
+    /// <returns>The number of records applied, or null if <paramref name="progress"/> returned false.</returns>
     internal async Task<long?> PutInAsync<T>(
         IAsyncEnumerable<T> groups,
         Func<T, Task<long>> putIn,
@@ -42,7 +42,7 @@ public sealed class RebuildPace(TimeProvider clock)
         Func<bool> isUrgent,
         CancellationToken cancellation)
     {
-        // What came before the rebuild is no reason to pause.
+        // Live work from before the rebuild is no reason to pause.
         _hasLiveWork = false;
         var (done, began) = (0L, clock.GetTimestamp());
         var underWay = new Queue<(T Group, Task<long> Records)>();

@@ -2,15 +2,19 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.ServiceDefaults.Online;
 
-/// <summary>Shows a service's progress in refilling Redis after a loss. One task reports; any may read.</summary>
+/// <summary>
+/// Reports a service's progress in refilling Redis after a data loss. One task reports, and any thread may read.
+/// </summary>
 /// <param name="unit">What is counted, such as "profiles".</param>
-/// <param name="clock">Times the reports.</param>
+/// <param name="clock">The clock that times the reports.</param>
 public sealed class RefillCheck(string unit, TimeProvider clock) : IHealthCheck
 {
     private readonly RebuildEstimate _estimate = new();
     private volatile Progress? _last;
 
-    /// <summary>Reports how much is written. Less than before means that it started again.</summary>
+    /// <summary>
+    /// Reports the number of items written. A smaller number than before means that the refill has restarted.
+    /// </summary>
     public void Report(long done, long? expected)
     {
         var now = clock.GetUtcNow();
@@ -18,7 +22,7 @@ public sealed class RefillCheck(string unit, TimeProvider clock) : IHealthCheck
         _last = new Progress(began, done, expected, _estimate.Add(began, (now - began).TotalSeconds, done, expected));
     }
 
-    /// <summary>Reports that nothing is missing.</summary>
+    /// <summary>Reports that the refill is complete.</summary>
     public void End() => _last = null;
 
     /// <inheritdoc />

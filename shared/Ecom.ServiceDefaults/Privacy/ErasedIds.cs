@@ -7,18 +7,18 @@ using Npgsql;
 namespace Ecom.ServiceDefaults.Privacy;
 
 /// <summary>
-/// Ids that asked to be forgotten, as keyed hashes: table <c>erased_ids</c>. Checked before anything about an id is
+/// Stores erased ids as keyed hashes in the table <c>erased_ids</c>. It is checked before any data about an id is
 /// written.
 /// </summary>
 public sealed class ErasedIds(IOptions<PrivacyOptions> options)
 {
     private readonly byte[] _key = Convert.FromBase64String(options.Value.HashKey);
 
-    /// <summary>Remembers ids in the connection's open transaction.</summary>
+    /// <summary>Records ids as erased in the connection's open transaction.</summary>
     public async Task RememberAsync(
         NpgsqlConnection connection, IReadOnlyCollection<string> ids, CancellationToken cancellation)
     {
-        // Only a transaction with an id is known to run: it must have one before it takes its position.
+        // A transaction is listed as running only once it has an id, so it must get one before it reads its position.
         const string Sql = """
             select pg_current_xact_id();
             insert into erased_ids (id_hash)
@@ -29,7 +29,7 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
         await connection.ExecuteAsync(Sql, new { Hashes = HashesOf(ids) }, cancellation);
     }
 
-    /// <summary>Remembers an erased customer's period on a shared browser, in the open transaction.</summary>
+    /// <summary>Records an erased customer's period on a shared browser, in the open transaction.</summary>
     public Task RememberPeriodAsync(
         NpgsqlConnection connection,
         string browser,
@@ -40,7 +40,7 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
             new { Hash = HashesOf([browser])[0], from, until },
             cancellation);
 
-    /// <summary>Which of the ids were erased; null and empty ids never were.</summary>
+    /// <summary>Finds which of the ids were erased. Null and empty ids are ignored.</summary>
     public async Task<ErasedSet> FindAsync(
         NpgsqlConnection connection, IEnumerable<string?> ids, CancellationToken cancellation)
     {
@@ -55,8 +55,8 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
         return await question.ReadAsync(reader, cancellation);
     }
 
-    /// <summary>Adds the same question to a batch.</summary>
-    /// <returns>Reads the answer, when the reader stands before it.</returns>
+    /// <summary>Adds the lookup of erased ids to a batch.</summary>
+    /// <returns>An object that reads the result once the reader is positioned on it.</returns>
     public ErasedQuestion Ask(NpgsqlBatch batch, IEnumerable<string?> ids)
     {
         const string Sql = """
@@ -70,7 +70,7 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
         return new ErasedQuestion(asked);
     }
 
-    // Setting a key up takes several times as long as hashing an id with it.
+    // Initializing the key takes several times as long as hashing an id with it.
     private byte[][] HashesOf(IEnumerable<string> ids)
     {
         using var hash = IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, _key);
@@ -82,17 +82,17 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
     }
 }
 
-/// <summary>Ids of which it is asked which were erased.</summary>
+/// <summary>A pending lookup of which ids were erased.</summary>
 public sealed class ErasedQuestion
 {
     private readonly string[] _ids;
 
     internal ErasedQuestion(string[] ids) => _ids = ids;
 
-    /// <summary>Whether nothing is asked.</summary>
+    /// <summary>Whether there are no ids to look up.</summary>
     internal bool IsEmpty => _ids.Length == 0;
 
-    /// <summary>Reads the result of the question, and no other.</summary>
+    /// <summary>Reads the lookup's result set without advancing to the next one.</summary>
     public async Task<ErasedSet> ReadAsync(NpgsqlDataReader reader, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(reader);

@@ -13,7 +13,7 @@ public sealed class ErasedSet : ReadOnlySet<string>
     /// <summary>Whether there is neither an id nor a period.</summary>
     public bool IsEmpty => Count == 0 && _periods.Count == 0;
 
-    /// <summary>Whether an event must not be stored.</summary>
+    /// <summary>Returns whether an event is covered by an erasure and must not be stored.</summary>
     /// <param name="id">The event's customer, or its browser if it names no customer.</param>
     /// <param name="at">Event time.</param>
     public bool Covers(string? id, DateTimeOffset at) =>

@@ -1,8 +1,9 @@
 namespace Ecom.ServiceDefaults.Privacy;
 
 /// <summary>
-/// A keyed hash with what was derived from the clear value first: e-mail domain, network hash, card scheme.
+/// A keyed hash and a value derived from the plain text before hashing, such as an e-mail domain, network hash or card
+/// scheme.
 /// </summary>
 /// <param name="Hash">32 hexadecimal digits.</param>
-/// <param name="Derived">What was derived; null if nothing could be.</param>
+/// <param name="Derived">The derived value, or null if there is none.</param>
 public sealed record HashedValue(string Hash, string? Derived);

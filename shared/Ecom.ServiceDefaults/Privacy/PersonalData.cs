@@ -8,9 +8,9 @@ namespace Ecom.ServiceDefaults.Privacy;
 
 /// <summary>Turns personal values into keyed hashes before anything is stored or sent.</summary>
 /// <remarks>
-/// HMAC-SHA-256 cut to 128 bits, in hex; each kind of value has its own domain, so that equal texts of two kinds do not
-/// meet. A rejected event is stored with <see cref="Seal"/>ed values, and reads the same when it is replayed. Services
-/// that share the key see the same hash for the same value.
+/// A hash is HMAC-SHA-256 truncated to 128 bits, in hex. Each kind of value has its own domain, so equal texts of
+/// different kinds have different hashes. A rejected event is stored with <see cref="Seal"/>ed values, which yield the
+/// same hashes when it is replayed. Services that share the key compute the same hash for the same value.
 /// </remarks>
 /// <param name="key">The secret of <see cref="PrivacyOptions.HashKey"/>.</param>
 public sealed class PersonalData(byte[] key)
@@ -18,7 +18,7 @@ public sealed class PersonalData(byte[] key)
     private const string SealMark = "sealed:";
     private const int HashBytes = 16;
 
-    /// <summary>Keyed hash of a clean value.</summary>
+    /// <summary>Computes the keyed hash of a cleaned value.</summary>
     public string Hash(PersonalKind kind, string value)
     {
         ArgumentNullException.ThrowIfNull(value);
@@ -28,7 +28,7 @@ public sealed class PersonalData(byte[] key)
         return Convert.ToHexStringLower(hash[..HashBytes]);
     }
 
-    /// <summary>Hash and domain of an e-mail address; null when the text is none.</summary>
+    /// <summary>Returns the hash and domain of an e-mail address, or null if the text is not an address.</summary>
     public HashedValue? Email(string? text)
     {
         if (text is null || IsSealed(text))
@@ -45,8 +45,8 @@ public sealed class PersonalData(byte[] key)
     }
 
     /// <summary>
-    /// Hash of an address and of its network (/24 of IPv4, /48 of IPv6); null when the text is not an address, or that
-    /// of the shop's own machine, which everybody would share.
+    /// Returns the hashes of an IP address and its network (/24 for IPv4, /48 for IPv6). Returns null for invalid text
+    /// and for local addresses, which all visitors would share.
     /// </summary>
     public HashedValue? Ip(string? text)
     {
@@ -67,7 +67,7 @@ public sealed class PersonalData(byte[] key)
             Hash(PersonalKind.IpNetwork, new IPAddress(network).ToString()));
     }
 
-    /// <summary>Hash and scheme of a card number; null when there are too few or too many digits.</summary>
+    /// <summary>Returns the hash and scheme of a card number, or null if it has too few or too many digits.</summary>
     public HashedValue? CardNumber(string? text)
     {
         if (text is null || IsSealed(text))
@@ -81,9 +81,9 @@ public sealed class PersonalData(byte[] key)
             : null;
     }
 
-    /// <summary>Hash of a card that a sender names by its number or by its processor's fingerprint.</summary>
-    /// <returns>Null for what the last digits of a number leave open: many cards share them.</returns>
-    /// <remarks>Some put the number into the field of the fingerprint: it is the same card.</remarks>
+    /// <summary>Returns the hash of a card that is identified by its number or by a processor's fingerprint.</summary>
+    /// <returns>Null for a masked number, because many cards share the same last digits.</returns>
+    /// <remarks>Some senders put the card number in the fingerprint field. It is hashed as a card number.</remarks>
     public HashedValue? Card(string? text) =>
         text is null || IsSealed(text) ? Unseal(text)
         : IsCardNumber(text) ? CardNumber(text)
@@ -102,8 +102,8 @@ public sealed class PersonalData(byte[] key)
         return value.Length == 0 ? null : new HashedValue(Hash(kind, value), null);
     }
 
-    /// <summary>Hash of a postal address as one text, of which only letters and digits count, in one case.</summary>
-    /// <returns>Null when there is none in it.</returns>
+    /// <summary>Returns the hash of a postal address, using only its letters and digits and ignoring case.</summary>
+    /// <returns>Null if the text has no letters or digits.</returns>
     public HashedValue? Address(string? text)
     {
         if (text is null || IsSealed(text))
@@ -115,7 +115,7 @@ public sealed class PersonalData(byte[] key)
         return value.Length == 0 ? null : new HashedValue(Hash(PersonalKind.Address, value), null);
     }
 
-    /// <summary>The text that stands for a hashed value where an event is kept for replay.</summary>
+    /// <summary>Returns the signed token that replaces a personal value in an event stored for replay.</summary>
     public string Seal(HashedValue value)
     {
         ArgumentNullException.ThrowIfNull(value);
@@ -123,8 +123,10 @@ public sealed class PersonalData(byte[] key)
         return $"{SealMark}{content}:{Hash(PersonalKind.Seal, content)}";
     }
 
-    /// <summary>Whether a text is 12 to 19 digits, maybe in groups, with the check digit of a card.</summary>
-    /// <remarks>Other numbers seldom have it (ISO/IEC 7812-1).</remarks>
+    /// <summary>
+    /// Returns whether a text has 12 to 19 digits, optionally in groups, and a valid Luhn check digit.
+    /// </summary>
+    /// <remarks>Other numbers rarely pass this check (ISO/IEC 7812-1).</remarks>
     public static bool IsCardNumber(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
@@ -134,7 +136,9 @@ public sealed class PersonalData(byte[] key)
             && digits.Select((digit, i) => i % 2 == 0 ? digit : (digit * 2 / 10) + (digit * 2 % 10)).Sum() % 10 == 0;
     }
 
-    /// <summary>Whether a text is an address by which a machine means itself: 127.0.0.1, 0.0.0.0, ::1.</summary>
+    /// <summary>
+    /// Returns whether a text is a loopback or unspecified address, such as 127.0.0.1, 0.0.0.0 or ::1.
+    /// </summary>
     public static bool IsOwnMachine(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
@@ -142,7 +146,7 @@ public sealed class PersonalData(byte[] key)
             || address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any));
     }
 
-    /// <summary>Whether a text is what receipts show of a card: "**** 1111", "411111xxxxxx1111".</summary>
+    /// <summary>Returns whether a text is a masked card number, such as "**** 1111" or "411111xxxxxx1111".</summary>
     public static bool IsMaskedCard(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
@@ -152,7 +156,7 @@ public sealed class PersonalData(byte[] key)
             && digits + masks + text.Count(sign => sign is ' ' or '-') == text.Length;
     }
 
-    // Proxies write "203.0.113.7:4711", and "203.0.113.7, 10.0.0.1": the visitor first, then themselves.
+    // Proxies send forms such as "203.0.113.7:4711" and "203.0.113.7, 10.0.0.1", with the visitor first.
     private static IPAddress? AddressIn(string text)
     {
         var first = text.Split(',')[0].Trim();
@@ -167,7 +171,7 @@ public sealed class PersonalData(byte[] key)
 
     private static bool IsSealed(string text) => text.StartsWith(SealMark, StringComparison.Ordinal);
 
-    // A seal carries a hash of itself, so that no sender can claim the hash of a value that it does not know.
+    // A seal includes its own signature, so a sender cannot claim the hash of a value that it does not know.
     private HashedValue? Unseal(string? text)
     {
         if (text?.Split(':') is not [_, var hash, var derived, var proof])
@@ -182,7 +186,7 @@ public sealed class PersonalData(byte[] key)
             : null;
     }
 
-    // By the first four digits. Ranges that several schemes claim go to the one that most cards in them bear.
+    // The first four digits decide. A range that several schemes share is assigned to the most common one.
     private static string? Scheme(string digits) => int.Parse(digits.AsSpan(0, 4), CultureInfo.InvariantCulture) switch
     {
         >= 4000 and <= 4999 => "visa",

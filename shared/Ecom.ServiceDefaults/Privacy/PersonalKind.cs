@@ -18,7 +18,7 @@ public enum PersonalKind
     /// <summary>Card number, digits only.</summary>
     Card,
 
-    /// <summary>A payment processor's name for a card.</summary>
+    /// <summary>A payment processor's identifier for a card.</summary>
     CardFingerprint,
 
     /// <summary>Customer id.</summary>
@@ -27,6 +27,6 @@ public enum PersonalKind
     /// <summary>Postal address, letters and digits only.</summary>
     Address,
 
-    /// <summary>The proof inside a seal.</summary>
+    /// <summary>The signature inside a seal.</summary>
     Seal,
 }

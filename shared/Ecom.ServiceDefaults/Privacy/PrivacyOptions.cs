@@ -2,14 +2,14 @@ using System.ComponentModel.DataAnnotations;
 
 namespace Ecom.ServiceDefaults.Privacy;
 
-/// <summary>Section <c>Privacy</c> of the configuration.</summary>
+/// <summary>The <c>Privacy</c> configuration section.</summary>
 public sealed class PrivacyOptions
 {
     /// <summary>Name of the section.</summary>
     public const string Section = "Privacy";
 
     /// <summary>
-    /// Base64 of the secret, at least 16 bytes, that keys the hashes of personal data. The same for all services.
+    /// The Base64 secret, at least 16 bytes, for hashing personal data. It must be the same in all services.
     /// </summary>
     [Required]
     [MinLength(24)]

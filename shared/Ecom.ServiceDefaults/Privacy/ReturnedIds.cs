@@ -5,15 +5,17 @@ using StackExchange.Redis;
 
 namespace Ecom.ServiceDefaults.Privacy;
 
-/// <summary>Erased ids that came back into Redis: with an older state of it, or with a write under way.</summary>
+/// <summary>
+/// Finds erased ids that have reappeared in Redis, through restored older data or a write that was in flight.
+/// </summary>
 public sealed class ReturnedIds(
     NpgsqlDataSource database, ErasedIds erased, IConnectionMultiplexer redis, RedisEpoch epochs)
 {
     private const int BatchSize = 1_000;
 
-    /// <summary>Finds them, some at a time. Once anybody was erased, this looks at every key of Redis.</summary>
-    /// <param name="prefix">What stands before <c>{id}</c> in the keys; may be a pattern.</param>
-    /// <param name="cancellation">Ends the search.</param>
+    /// <summary>Finds the ids in batches. Once any id has been erased, this scans every key in Redis.</summary>
+    /// <param name="prefix">The part of the keys before <c>{id}</c>. It may be a pattern.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     public async IAsyncEnumerable<IReadOnlySet<string>> FindAsync(
         string prefix, [EnumeratorCancellation] CancellationToken cancellation)
     {
@@ -36,12 +38,12 @@ public sealed class ReturnedIds(
         }
     }
 
-    /// <summary>How many ids were erased longer ago than this.</summary>
+    /// <summary>Counts the ids that were erased longer ago than the given time.</summary>
     public Task<long> CountErasedAsync(TimeSpan ago, CancellationToken cancellation) =>
         database.ExecuteScalarAsync<long>(
             "select count(*) from erased_ids where erased_at < now() - @ago", new { ago }, cancellation);
 
-    /// <summary>Finds them among ids that were just written.</summary>
+    /// <summary>Finds the erased ids among ids that were just written.</summary>
     public async Task<IReadOnlySet<string>> FindAmongAsync(IEnumerable<string> ids, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);

@@ -27,7 +27,7 @@ public static class SignIns
         }
     }
 
-    /// <summary>Adds the same to a batch.</summary>
+    /// <summary>Adds the statement that records sign-ins to a batch.</summary>
     public static void Add(NpgsqlBatch batch, IEnumerable<SignIn> signIns)
     {
         // A known time replaces an unknown one. Rows are written in key order to avoid deadlocks.

@@ -4,10 +4,9 @@ using Microsoft.Extensions.Configuration;
 namespace Ecom.ServiceDefaults.Storage;
 
 /// <summary>
-/// Model artefacts on this machine's disk, fetched from training when missing or damaged: the last good one serves
-/// while training is away.
-/// Register it with <c>AddServiceClient&lt;ArtefactCache&gt;("Training")</c>. Files lie under
-/// <c>Storage:Path</c>/artefacts.
+/// Caches model artefacts on local disk and downloads missing or corrupt ones from training, so the last good model is
+/// served while training is unavailable. Register it with <c>AddServiceClient&lt;ArtefactCache&gt;("Training")</c>.
+/// Files are stored under <c>Storage:Path</c>/artefacts.
 /// </summary>
 public sealed class ArtefactCache(HttpClient training, IConfiguration configuration)
 {
@@ -16,9 +15,9 @@ public sealed class ArtefactCache(HttpClient training, IConfiguration configurat
 
     /// <summary>Opens an artefact for reading.</summary>
     /// <param name="path">Path under training's address, as announced by ModelPromoted.</param>
-    /// <param name="sha256">Expected checksum, lower-case hex; also its name on disk.</param>
-    /// <param name="cancellation">Stops a download; what was loaded so far is deleted.</param>
-    /// <exception cref="InvalidDataException">What was downloaded has another checksum.</exception>
+    /// <param name="sha256">The expected checksum in lower-case hex, which is also the file name.</param>
+    /// <param name="cancellation">Cancels a download and deletes the partial file.</param>
+    /// <exception cref="InvalidDataException">The downloaded file has a different checksum.</exception>
     /// <exception cref="HttpRequestException">Training cannot be reached and no intact copy is on disk.</exception>
     public async Task<Stream> OpenAsync(string path, string sha256, CancellationToken cancellation)
     {
@@ -36,7 +35,7 @@ public sealed class ArtefactCache(HttpClient training, IConfiguration configurat
         return File.OpenRead(file);
     }
 
-    /// <summary>Deletes copies and unfinished downloads from before a time, except those that are needed.</summary>
+    /// <summary>Deletes cached files and partial downloads that are older than the given time and not needed.</summary>
     internal void DeleteUnused(IReadOnlyCollection<string> needed, DateTimeOffset before)
     {
         var files = Directory.Exists(_directory) ? new DirectoryInfo(_directory).GetFiles() : [];

@@ -4,12 +4,12 @@ using Npgsql;
 
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>Deletes a replica's copies of models that it no longer needs. Training keeps the originals.</summary>
-/// <param name="needed">A query for the checksums of the models that serve, or may soon.</param>
+/// <summary>Deletes a replica's cached models that it no longer needs. Training retains the originals.</summary>
+/// <param name="needed">A query for the checksums of the models that are being served or may be soon.</param>
 /// <param name="database">The service's database.</param>
-/// <param name="cache">The copies.</param>
-/// <param name="clock">Tells how old a copy is.</param>
-/// <param name="logger">Where failures are logged.</param>
+/// <param name="cache">The cache to clean up.</param>
+/// <param name="clock">The clock that determines a file's age.</param>
+/// <param name="logger">The logger for failures.</param>
 public abstract class ArtefactSweep(
     string needed, NpgsqlDataSource database, ArtefactCache cache, TimeProvider clock, ILogger logger)
     : Follower("the model files", TimeSpan.FromMinutes(1), logger)

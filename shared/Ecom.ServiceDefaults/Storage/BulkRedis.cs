@@ -3,8 +3,8 @@ using StackExchange.Redis;
 namespace Ecom.ServiceDefaults.Storage;
 
 /// <summary>
-/// A second connection to Redis, for large writes. Redis answers each connection in order and takes turns between
-/// them: on a shared one, a checkout would wait for thousands of a rebuild's commands.
+/// A second Redis connection for large writes. Redis serves each connection in order and alternates between
+/// connections, so on a shared one a checkout would wait behind thousands of rebuild commands.
 /// </summary>
 public sealed class BulkRedis : IAsyncDisposable
 {
@@ -18,7 +18,10 @@ public sealed class BulkRedis : IAsyncDisposable
         _opening = new(async () => _second = await ConnectionMultiplexer.ConnectAsync(second));
     }
 
-    /// <summary>The second connection, which the first call opens; the service's own while it is not up.</summary>
+    /// <summary>
+    /// Returns the second connection's database, or the main connection's while the second is not connected. The first
+    /// call opens it.
+    /// </summary>
     public IDatabase GetDatabase() =>
         (_opening.Value.IsCompleted && _second is { IsConnected: true } second ? second : _first).GetDatabase();
 

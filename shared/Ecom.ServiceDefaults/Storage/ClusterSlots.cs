@@ -11,7 +11,7 @@ internal sealed record ClusterSlots(string Text)
 {
     private const int Count = 16_384;
 
-    // Every slot is that of a number below this.
+    // Every slot is the hash slot of some number below this.
     private const int Tags = 110_000;
 
     private readonly (int First, int Last)[] _ranges =
@@ -43,14 +43,16 @@ internal sealed record ClusterSlots(string Text)
         return next == Count;
     }
 
-    /// <summary>A short name for how the slots are divided and which are being moved, whoever has them.</summary>
+    /// <summary>
+    /// Returns a short hash of how the slots are divided and which are being moved, regardless of which node owns them.
+    /// </summary>
     public static string NameLayout(IEnumerable<ClusterSlots> nodes)
     {
         var texts = nodes.Select(node => node.Text).Where(text => text.Length > 0).Order(StringComparer.Ordinal);
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join(',', texts))), 0, 8);
     }
 
-    /// <summary>The smallest number that is a hash tag of one of these slots.</summary>
+    /// <summary>Finds the smallest number whose hash tag maps to one of these slots.</summary>
     /// <exception cref="RedisException">The client has not yet found out that this is a cluster.</exception>
     public int FindTag(IConnectionMultiplexer redis)
     {

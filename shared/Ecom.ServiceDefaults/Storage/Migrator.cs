@@ -8,9 +8,11 @@ using Npgsql;
 
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>Brings the service's schema up to date before anything else of the service starts.</summary>
-/// <remarks>Replicas that start together wait for one another on an advisory lock; PostgreSQL may come up to a minute
-/// later. There is no time limit: a new index takes as long as the history needs.</remarks>
+/// <summary>Migrates the service's schema before any other part of the service starts.</summary>
+/// <remarks>
+/// Replicas that start together wait for each other on an advisory lock. PostgreSQL may start up to a minute after the
+/// service. There is no timeout, because building an index takes longer the more history there is.
+/// </remarks>
 internal sealed partial class Migrator(
     Assembly migrations, NpgsqlDataSource database, ServiceIdentity identity, ILogger<Migrator> logger) : IHostedService
 {
@@ -38,7 +40,7 @@ internal sealed partial class Migrator(
 
     private async Task MigrateAsync(CancellationToken cancellation)
     {
-        // Whatever happens, the lock ends with its transaction.
+        // The lock is always released when its transaction ends.
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await using var locking = connection.CreateCommand();

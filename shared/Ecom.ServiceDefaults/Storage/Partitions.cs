@@ -18,7 +18,7 @@ public static class Partitions
     /// <param name="suffix">Digits and underscores.</param>
     /// <param name="from">The first day (UTC).</param>
     /// <param name="to">The day after the last.</param>
-    /// <param name="cancellation">Leaves nothing behind.</param>
+    /// <param name="cancellation">Cancels the operation without leaving a partial table.</param>
     public static async Task AddAsync(
         NpgsqlDataSource database,
         string parent,
@@ -57,12 +57,12 @@ public static class Partitions
     }
 
     /// <summary>
-    /// Drops tables named <c>parent_suffix</c>, oldest name first. Each is detached concurrently before, so that
-    /// neither readers nor writers of the parent wait; what was cut off halfway is ended by the next call.
+    /// Drops tables named <c>parent_suffix</c> in name order. Each is first detached concurrently, so that readers and
+    /// writers of the parent are not blocked. The next call finishes an interrupted detach.
     /// </summary>
-    /// <param name="database">The service's database; the tables lie in its own schema.</param>
+    /// <param name="database">The service's database. The tables are in its own schema.</param>
     /// <param name="parent">The partitioned table, in lower case.</param>
-    /// <param name="isDue">Whether the table with this suffix goes.</param>
+    /// <param name="isDue">Returns whether the table with a given suffix should be dropped.</param>
     /// <param name="cancellation">Stops between two steps.</param>
     /// <returns>The names of the tables dropped.</returns>
     public static async Task<IReadOnlyList<string>> DropAsync(
@@ -83,7 +83,8 @@ public static class Partitions
         var tables = await connection.QueryAsync<Table>(Sql, new { Prefix = prefix }, cancellation);
         var due = tables.Where(table => isDue(table.Name[prefix.Length..])).ToArray();
 
-        // The names come from the catalogue and are digits behind the parent's name; they cannot be parameters.
+        // Table names cannot be parameters. These come from the system catalogue and are the parent's name followed by
+        // digits.
         Task<int> Run(string sql) => connection.ExecuteAsync(sql, null, cancellation, timeoutSeconds: PatienceSeconds);
         foreach (var table in due)
         {
@@ -102,15 +103,15 @@ public static class Partitions
             }
             catch (PostgresException gone) when (gone.SqlState == PostgresErrorCodes.UndefinedTable)
             {
-                // Another replica does the same, and was quicker.
+                // Another replica dropped it first.
             }
         }
 
         return [.. due.Select(table => table.Name)];
     }
 
-    // Fails rather than wait for a backup: no partition could be added meanwhile, and a parallel pg_dump gives up when
-    // somebody waits for one of its tables.
+    // Fails instead of waiting for a backup. Waiting would block new partitions, and a parallel pg_dump aborts when
+    // another session waits for one of its tables.
     private static async Task FinishDetachingAsync(
         NpgsqlConnection connection, string parent, string name, CancellationToken cancellation)
     {

@@ -1,11 +1,11 @@
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>SQL expressions that tell PostgreSQL how to plan, until the transaction or batch ends.</summary>
+/// <summary>SQL expressions that configure PostgreSQL's planner until the transaction or batch ends.</summary>
 public static class Planner
 {
     /// <summary>
-    /// Prepared statements use one plan for all parameters, by indexes, however small the tables were when it was made.
-    /// For statements that find rows by their keys, where planning each call costs more than the work.
+    /// Makes prepared statements use one generic, index-based plan, even if the tables were small when it was planned.
+    /// Use it for key lookups, where planning each call costs more than executing it.
     /// </summary>
     public const string OnePlan =
         "set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true)";

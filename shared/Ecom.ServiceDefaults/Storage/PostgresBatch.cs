@@ -2,13 +2,15 @@ using Npgsql;
 
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>Several statements in one round trip; without an open transaction they are one of their own.</summary>
+/// <summary>
+/// Sends several statements in one round trip. Without an open transaction they run in an implicit one.
+/// </summary>
 public static class PostgresBatch
 {
     /// <summary>Adds a statement.</summary>
-    /// <param name="batch">Where to.</param>
-    /// <param name="sql">Its parameters are <c>$1</c>, <c>$2</c>, …</param>
-    /// <param name="parameters">In their order, typed.</param>
+    /// <param name="batch">The batch to add the statement to.</param>
+    /// <param name="sql">The statement, with parameters <c>$1</c>, <c>$2</c> and so on.</param>
+    /// <param name="parameters">The typed parameters in order.</param>
     public static void Add(this NpgsqlBatch batch, string sql, params ReadOnlySpan<NpgsqlParameter> parameters)
     {
         ArgumentNullException.ThrowIfNull(batch);

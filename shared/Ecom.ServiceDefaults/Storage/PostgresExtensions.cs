@@ -12,21 +12,23 @@ using Npgsql;
 
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>PostgreSQL for a service: one data source, its own schema, migrations at start.</summary>
+/// <summary>Configures PostgreSQL for a service: one data source, its own schema and migrations at startup.</summary>
 public static class PostgresExtensions
 {
     /// <summary>
-    /// Adds the data source of <c>ConnectionStrings:Postgres</c> (at most 10 connections unless the string says
-    /// otherwise), runs the embedded <c>Migrations/*.sql</c> of the assembly at start under an advisory lock, and
-    /// adds inbox, outbox and leases, and prunes them.
+    /// Adds the data source for <c>ConnectionStrings:Postgres</c>, with at most 10 connections unless the string sets a
+    /// limit. Runs the assembly's embedded <c>Migrations/*.sql</c> at startup under an advisory lock. Also adds the
+    /// inbox, outbox and leases, and their pruning.
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="migrations">Assembly with the migrations.</param>
     /// <param name="needsWrites">
-    /// True: a server that only reads makes the service unready. False: it keeps answering what it can read.
+    /// If true, a read-only server makes the service unready. If false, the service continues to serve reads.
     /// </param>
-    /// <remarks>SQL names no schema: the search path is the service's own. Call it before AddMessaging: migrations
-    /// run first.</remarks>
+    /// <remarks>
+    /// SQL needs no schema names, because the search path is the service's schema. Call this before AddMessaging so
+    /// that migrations run first.
+    /// </remarks>
     /// <exception cref="InvalidOperationException">When the connection string is not configured.</exception>
     public static WebApplicationBuilder AddPostgres(
         this WebApplicationBuilder builder, Assembly migrations, bool needsWrites = false)
@@ -71,13 +73,14 @@ public static class PostgresExtensions
             connection.MaxAutoPrepare = 40;
         }
 
-        // Nothing stays in a session: settings end with their transaction, and whoever locks or listens ends it. To
-        // reset each session before it is used again took a twentieth of the server's time.
+        // Sessions hold no state: settings end with their transaction, and code that locks or listens cleans up after
+        // itself. Resetting each session before reuse took a twentieth of the server's time.
         connection.NoResetOnClose = true;
         connection.ApplicationName ??= identity.Name;
         var source = new NpgsqlDataSourceBuilder(connection.ConnectionString);
 
-        // A command without a cause is a job that looks whether there is work: many a second, and nobody's trace.
+        // A command without a parent span is a job polling for work. There are many per second and they belong to no
+        // trace.
         source.ConfigureTracing(tracing => tracing
             .ConfigureCommandFilter(_ => Activity.Current is not null)
             .ConfigureBatchFilter(_ => Activity.Current is not null));
@@ -95,7 +98,7 @@ public static class PostgresExtensions
                 return HealthCheckResult.Healthy();
             }
 
-            // A session keeps the setting that it began with: the next look must find a new one.
+            // A session keeps the read-only setting it started with, so the next check needs a new one.
             database.Clear();
             const string Why = "PostgreSQL is read-only.";
             return needsWrites ? HealthCheckResult.Unhealthy(Why) : HealthCheckResult.Degraded(Why);

@@ -3,14 +3,16 @@ using Npgsql;
 namespace Ecom.ServiceDefaults.Storage;
 
 /// <summary>
-/// Tells what is wrong with the PostgreSQL server from what is wrong with a statement: the first passes, so the same
-/// request may be sent again; the second does not.
+/// Distinguishes PostgreSQL server failures, which are transient and can be retried, from errors in a statement, which
+/// are not.
 /// </summary>
 public static class PostgresFault
 {
-    /// <summary>What is wrong with the server, as a title for people.</summary>
-    /// <returns>Null when the error is not the server's fault: a statement that can never succeed, or an error that has
-    /// nothing to do with PostgreSQL.</returns>
+    /// <summary>Describes a server failure as a human-readable title.</summary>
+    /// <returns>
+    /// Null if the error is not a server failure, such as a statement that can never succeed or an error unrelated to
+    /// PostgreSQL.
+    /// </returns>
     public static string? Describe(Exception error) => error switch
     {
         PostgresException refused => Describe(refused),
@@ -19,8 +21,8 @@ public static class PostgresFault
     };
 
     /// <summary>
-    /// Whether a statement was refused because the server, the database or the session may only read: a standby, or
-    /// <c>default_transaction_read_only</c>.
+    /// Returns whether a statement was rejected because the server, database or session is read-only, as on a standby
+    /// or with <c>default_transaction_read_only</c>.
     /// </summary>
     public static bool IsReadOnly(Exception error) =>
         error is PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction };

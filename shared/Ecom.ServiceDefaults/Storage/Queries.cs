@@ -5,13 +5,13 @@ using Npgsql;
 namespace Ecom.ServiceDefaults.Storage;
 
 /// <summary>
-/// One way to run a statement: its text, its arguments and what cancels it. On a data source it has a connection of its
-/// own, on a connection it belongs to the transaction that is open there.
+/// Runs SQL statements with arguments and a cancellation token. On a data source, a statement gets its own connection.
+/// On a connection, it joins the open transaction.
 /// </summary>
 public static class Queries
 {
     /// <summary>Runs a statement, once for each element if the arguments are a sequence.</summary>
-    /// <returns>How many rows it changed.</returns>
+    /// <returns>The number of rows changed.</returns>
     public static Task<int> ExecuteAsync(
         this DbConnection connection,
         string sql,
@@ -20,7 +20,7 @@ public static class Queries
         int? timeoutSeconds = null) =>
         connection.ExecuteAsync(Command(sql, arguments, cancellation, timeoutSeconds));
 
-    /// <summary>All rows.</summary>
+    /// <summary>Returns all rows.</summary>
     public static async Task<List<T>> QueryAsync<T>(
         this DbConnection connection,
         string sql,
@@ -32,17 +32,17 @@ public static class Queries
         return rows.AsList();
     }
 
-    /// <summary>The only row.</summary>
+    /// <summary>Returns the only row.</summary>
     public static Task<T> QuerySingleAsync<T>(
         this DbConnection connection, string sql, object? arguments, CancellationToken cancellation) =>
         connection.QuerySingleAsync<T>(Command(sql, arguments, cancellation));
 
-    /// <summary>The only row, or nothing.</summary>
+    /// <summary>Returns the only row, or the default value if there is none.</summary>
     public static Task<T?> QuerySingleOrDefaultAsync<T>(
         this DbConnection connection, string sql, object? arguments, CancellationToken cancellation) =>
         connection.QuerySingleOrDefaultAsync<T>(Command(sql, arguments, cancellation));
 
-    /// <summary>The first column of the first row, or nothing.</summary>
+    /// <summary>Returns the first column of the first row, or the default value if there is none.</summary>
     public static Task<T?> ExecuteScalarAsync<T>(
         this DbConnection connection,
         string sql,
@@ -51,7 +51,7 @@ public static class Queries
         int? timeoutSeconds = null) =>
         connection.ExecuteScalarAsync<T>(Command(sql, arguments, cancellation, timeoutSeconds));
 
-    /// <summary>The rows of several statements, read one after the other.</summary>
+    /// <summary>Returns a reader for the results of several statements.</summary>
     public static Task<SqlMapper.GridReader> QueryMultipleAsync(
         this DbConnection connection, string sql, object? arguments, CancellationToken cancellation) =>
         connection.QueryMultipleAsync(Command(sql, arguments, cancellation));

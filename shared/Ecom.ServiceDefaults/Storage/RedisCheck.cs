@@ -4,8 +4,9 @@ using StackExchange.Redis;
 namespace Ecom.ServiceDefaults.Storage;
 
 /// <summary>
-/// Whether Redis answers. A service with a fallback stays ready without it, or a load balancer would drop all replicas
-/// at once. Redis must have answered once, though: a replica with a wrong address must not replace a working one.
+/// Checks that Redis responds. A service with a fallback stays ready without it, because a load balancer would
+/// otherwise drop all replicas together. Redis must have responded once, so that a replica with a wrong address cannot
+/// replace a working one.
 /// </summary>
 internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback) : IHealthCheck
 {
@@ -30,7 +31,7 @@ internal sealed class RedisCheck(IConnectionMultiplexer redis, bool hasFallback)
         }
         catch (Exception error) when (isOptional && error is RedisException or TimeoutException)
         {
-            return HealthCheckResult.Degraded("Redis is down or slow; the service answers without it.", error);
+            return HealthCheckResult.Degraded("Redis is down or slow; the service runs without it.", error);
         }
     }
 }

@@ -2,7 +2,7 @@ using StackExchange.Redis;
 
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>Tells one life of the service's data in Redis from the next.</summary>
+/// <summary>Detects Redis restarts, failovers and flushes.</summary>
 /// <remarks>
 /// An epoch is made of the run ids of the primaries, which change with every start of a server, and of a marker on each
 /// that lies among the service's keys, which goes with them. So it changes when a server was restarted (with an
@@ -13,11 +13,10 @@ namespace Ecom.ServiceDefaults.Storage;
 /// An orderly restart keeps the epoch: see <see cref="RedisMarker"/>.
 /// </para>
 /// </remarks>
-/// <param name="redis">Redis.</param>
-/// <param name="identity">Whose data.</param>
 public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity identity)
 {
-    // The client lets INFO itself through for administrators only. A node's slots follow the eighth field of its line.
+    // The client allows INFO only in admin mode, so a script calls it. A node's slots follow the eighth field of its
+    // line.
     private const string RunIdAndSlots = """
         local server = redis.call('INFO', 'server')
         local slots = string.find(server, '_mode:cluster', 1, true)
@@ -25,20 +24,21 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
         return { string.match(server, 'run_id:(%x+)'), slots or false }
         """;
 
-    // Where the markers lay last: they are asked for in the same round trip that tells where they lie now.
+    // The last known locations of the markers, so that they can be read in the same round trip that confirms those
+    // locations.
     private volatile string[] _suffixes = [];
 
     /// <summary>
-    /// The epoch now, in one round trip: of each primary after what was sent to it before, if it was sent on the same
+    /// Reads the current epoch in one round trip. On each primary it is read after all earlier commands on the same
     /// connection.
     /// </summary>
     /// <exception cref="RedisException">Redis, or a primary of its cluster, cannot be reached.</exception>
-    /// <exception cref="RedisTimeoutException">Redis does not answer.</exception>
+    /// <exception cref="RedisTimeoutException">Redis does not respond.</exception>
     public async Task<string> ReadAsync() => (await ReadPrimariesAsync()).Epoch;
 
-    /// <summary>The epoch when a batch is executed, in its round trip if there is one primary and no cluster.</summary>
-    /// <param name="batch">What stands in it before is answered before.</param>
-    /// <returns>Null if it must be read by itself, after the batch.</returns>
+    /// <summary>Reads the epoch as part of a batch. This works only with a single primary and no cluster.</summary>
+    /// <param name="batch">The batch. Commands that were added earlier are executed first.</param>
+    /// <returns>Null if the epoch must be read separately after the batch.</returns>
     public Task<string?> ReadAsync(IBatch batch)
     {
         ArgumentNullException.ThrowIfNull(batch);
@@ -52,15 +52,20 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
                 : null;
     }
 
-    /// <summary>The epoch now; null while Redis, or a primary of its cluster, cannot be reached.</summary>
+    /// <summary>
+    /// Reads the current epoch, or returns null while Redis or a primary of its cluster is unreachable.
+    /// </summary>
     public async Task<string?> TryReadAsync() => (await TryReadPrimariesAsync())?.Epoch;
 
-    /// <summary>The servers that hold all keys now. The client also counts a dead primary that was replaced.</summary>
+    /// <summary>
+    /// Finds the servers that currently hold the keys. The client's own list also includes dead primaries that were
+    /// replaced.
+    /// </summary>
     /// <exception cref="RedisException">Redis, or a primary of its cluster, cannot be reached.</exception>
     public async Task<IEnumerable<IServer>> FindServersAsync() =>
         (await ReadPrimariesAsync()).Primaries.Select(primary => primary.Server);
 
-    /// <summary>As <see cref="TryReadAsync"/>, with what the epoch is made of.</summary>
+    /// <summary>Like <see cref="TryReadAsync"/>, but also returns the primaries.</summary>
     internal async Task<EpochReading?> TryReadPrimariesAsync()
     {
         try
@@ -73,7 +78,7 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
         }
     }
 
-    /// <summary>As <see cref="ReadAsync()"/>, with what the epoch is made of.</summary>
+    /// <summary>Like <see cref="ReadAsync()"/>, but also returns the primaries.</summary>
     internal async Task<EpochReading> ReadPrimariesAsync()
     {
         var servers = Array.FindAll(redis.GetServers(), server => server.IsConnected && !server.IsReplica);
@@ -124,7 +129,7 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
             return found;
         }
 
-        // Replicas that find none at once agree on the first one's.
+        // If several replicas find no marker at the same time, they all use the first one written.
         await database.StringSetAsync(key, Guid.NewGuid().ToString("N"), when: When.NotExists);
         return (string?)await database.StringGetAsync(key)
             ?? throw new RedisException("The marker vanished while it was read.");

@@ -5,15 +5,17 @@ using StackExchange.Redis;
 
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>Redis for a service.</summary>
+/// <summary>Configures Redis for a service.</summary>
 public static class RedisExtensions
 {
     /// <summary>
-    /// Adds the connection of <c>ConnectionStrings:Redis</c>, which reconnects by itself and need not be up at
-    /// start.
+    /// Adds the connection for <c>ConnectionStrings:Redis</c>. It reconnects automatically, and Redis need not be up at
+    /// startup.
     /// </summary>
     /// <param name="builder">The service.</param>
-    /// <param name="hasFallback">Whether it answers without Redis, and so stays ready during an outage.</param>
+    /// <param name="hasFallback">
+    /// Whether the service can respond without Redis and therefore stays ready during an outage.
+    /// </param>
     /// <exception cref="InvalidOperationException">When the connection string is not configured.</exception>
     public static WebApplicationBuilder AddRedis(this WebApplicationBuilder builder, bool hasFallback = false)
     {
@@ -37,10 +39,10 @@ public static class RedisExtensions
         var options = ConfigurationOptions.Parse(configured);
         options.AbortOnConnectFail = false;
 
-        // By default each attempt waits for half the connection timeout: longer than Redis takes to restart.
+        // By default each attempt waits for half the connection timeout, which is longer than Redis takes to restart.
         options.ReconnectRetryPolicy = new ExponentialRetry(500, 5000);
 
-        // The client counts among it that a file is rewritten: see RedisPrimary.
+        // The client treats a rewrite of the append-only file as an admin command. See RedisPrimary.
         options.AllowAdmin = true;
         options.ClientName = client;
         return options;

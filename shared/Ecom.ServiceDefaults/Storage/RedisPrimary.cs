@@ -2,12 +2,14 @@ using StackExchange.Redis;
 
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>A primary of Redis as it was found when an epoch was read.</summary>
+/// <summary>A Redis primary as observed when an epoch was read.</summary>
 /// <param name="Server">The server.</param>
 /// <param name="Run">Its run id.</param>
-/// <param name="Suffix">Puts a key on it: a hash tag in a cluster, else nothing.</param>
+/// <param name="Suffix">
+/// The key suffix that places a key on this primary: a hash tag in a cluster, otherwise empty.
+/// </param>
 /// <param name="MarkerKey">The key of the service's marker on it.</param>
-/// <param name="Marker">What the marker held.</param>
+/// <param name="Marker">The marker's value.</param>
 internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, RedisKey MarkerKey, string Marker)
 {
     /// <summary>Sets a key on this primary, unless its run id or marker has changed since it was found.</summary>
@@ -46,10 +48,13 @@ internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, R
         bool Has(string field) => info.Contains(field, StringComparison.Ordinal);
     }
 
-    /// <summary>Whether it refuses to start with a file that was cut off; false if it does not say.</summary>
+    /// <summary>
+    /// Returns whether the primary rejects a truncated append-only file at startup. Returns false if the setting cannot
+    /// be read.
+    /// </summary>
     /// <remarks>
-    /// Otherwise, Redis that finds its file cut off inside a transaction leaves the start of that in it, and executes
-    /// it at the next start after all.
+    /// A Redis that is not strict and finds its file truncated inside a transaction leaves the partial transaction in
+    /// the file and executes it at the next start.
     /// </remarks>
     public async Task<bool> IsStrictAsync()
     {
@@ -71,13 +76,15 @@ internal sealed record RedisPrimary(IServer Server, string Run, string Suffix, R
         }
         catch (RedisServerException)
         {
-            // Another service was quicker, or it is not permitted.
+            // Another service started the rewrite first, or the command is not permitted.
         }
     }
 }
 
 /// <summary>An epoch with the primaries that it is made of.</summary>
 /// <param name="Epoch">The epoch.</param>
-/// <param name="Primaries">All that hold keys.</param>
-/// <param name="IsSettled">Whether each key has one place: no slot is being moved, no two primaries share keys.</param>
+/// <param name="Primaries">All primaries that hold keys.</param>
+/// <param name="IsSettled">
+/// Whether each key has exactly one location: no slot is being moved and no two primaries share keys.
+/// </param>
 internal sealed record EpochReading(string Epoch, IReadOnlyList<RedisPrimary> Primaries, bool IsSettled);

@@ -2,21 +2,23 @@ using System.ComponentModel.DataAnnotations;
 
 namespace Ecom.ServiceDefaults.Storage;
 
-/// <summary>Section <c>Retention</c> of the configuration; checked when the service starts.</summary>
+/// <summary>The <c>Retention</c> configuration section, validated at startup.</summary>
 public sealed class RetentionOptions
 {
     /// <summary>Name of the section.</summary>
     public const string Section = "Retention";
 
     /// <summary>
-    /// Days that an inbox row outlives its message's effect. Default 14. It must be longer than a message can lie
-    /// between its effect and its redelivery: seconds while consumers run. Rows of parked messages stay.
+    /// The days that an inbox row is retained after its message was processed. The default is 14. It must exceed the
+    /// longest time between processing and redelivery, which is seconds while consumers run. Rows of parked messages
+    /// are not pruned.
     /// </summary>
     [Range(1, 3_650)]
     public int InboxDays { get; init; } = 14;
 
     /// <summary>
-    /// Days that a failed message outlives its replay or discard. Default 30. Until it is handled it stays.
+    /// The days that a failed message is retained after it was replayed or discarded. The default is 30. Parked
+    /// messages are not pruned.
     /// </summary>
     [Range(1, 3_650)]
     public int FailedDays { get; init; } = 30;

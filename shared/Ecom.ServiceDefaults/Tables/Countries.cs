@@ -10,7 +10,7 @@ public static class Countries
         .SelectMany(line => line[3..].Split('|').Append(line[..2]).Select(name => (Name: name, Code: line[..2])))
         .ToFrozenDictionary(row => row.Name, row => row.Code, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The two-letter code; null when the text names no country.</summary>
+    /// <summary>Returns the two-letter code, or null if the text is not a known country.</summary>
     /// <param name="text">A clean text, in any letter case.</param>
     public static string? Code(string? text) =>
         text is not null && _codes.TryGetValue(text, out var code) ? code : null;

@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Ecom.ServiceDefaults.Tables;
 
-/// <summary>ISO 4217: the currencies in use, their minor units, and roughly what they are worth.</summary>
+/// <summary>The ISO 4217 currencies in use, with their minor units and approximate values.</summary>
 public static class Currencies
 {
     private static readonly FrozenDictionary<string, (int Digits, long OfEuro)> _known =
@@ -11,15 +11,15 @@ public static class Currencies
             .Select(line => line.Split(' '))
             .ToFrozenDictionary(row => row[0], row => (Parse(row[1]), row.Length > 2 ? Parse(row[2]) : 100L));
 
-    /// <summary>Digits after the point (2 for GBP, 0 for JPY); null when the code is unknown.</summary>
+    /// <summary>Returns the number of decimal places (2 for GBP, 0 for JPY), or null if the code is unknown.</summary>
     /// <param name="code">Three upper-case letters.</param>
     public static int? MinorDigits(string code) => _known.TryGetValue(code, out var known) ? known.Digits : null;
 
     /// <summary>
-    /// How many minor units a euro is worth, within a factor of two: 100 for GBP, USD and JPY, 1,000 for SEK. Enough
-    /// for a default like "from 200 euros on"; too rough to convert anything.
+    /// Returns the minor units per euro, within a factor of two: 100 for GBP, USD and JPY, and 1,000 for SEK. This is
+    /// good enough for a default threshold such as 200 euros, but too rough for conversion.
     /// </summary>
-    /// <param name="code">Three upper-case letters; 100 when they are unknown.</param>
+    /// <param name="code">Three upper-case letters. The result for an unknown code is 100.</param>
     public static long MinorUnitsOfEuro(string code) => _known.TryGetValue(code, out var known) ? known.OfEuro : 100;
 
     private static int Parse(string number) => int.Parse(number, CultureInfo.InvariantCulture);

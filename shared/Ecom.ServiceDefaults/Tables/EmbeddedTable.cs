@@ -5,7 +5,7 @@ namespace Ecom.ServiceDefaults.Tables;
 /// <summary>A reference table that is embedded in an assembly, one line per row.</summary>
 public static class EmbeddedTable
 {
-    /// <summary>Its lines, without empty ones and those that begin with #.</summary>
+    /// <summary>Returns the table's lines, skipping empty lines and those that start with #.</summary>
     /// <param name="assembly">The assembly.</param>
     /// <param name="name">The file's name.</param>
     /// <exception cref="InvalidOperationException">There is no such table.</exception>

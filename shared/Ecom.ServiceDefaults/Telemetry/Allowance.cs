@@ -1,11 +1,13 @@
 namespace Ecom.ServiceDefaults.Telemetry;
 
-/// <summary>Allows something so many times a second, which may come all at once. Thread-safe.</summary>
+/// <summary>
+/// A thread-safe rate limiter that allows a number of operations per second, which may all come in one burst.
+/// </summary>
 internal sealed class Allowance(int eachSecond, TimeProvider clock)
 {
     private long _paidUntil;
 
-    // Each pays its share of a second; nobody pays more than a second ahead.
+    // Each operation reserves its share of a second, and reservations reach at most one second ahead.
     public bool TryTake()
     {
         var now = clock.GetTimestamp();

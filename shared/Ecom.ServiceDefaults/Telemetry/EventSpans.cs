@@ -3,8 +3,8 @@ using System.Diagnostics;
 namespace Ecom.ServiceDefaults.Telemetry;
 
 /// <summary>
-/// Continues the traces of the events inside one message: a span for each distinct sampled <c>traceparent</c>,
-/// child of that event's request and linked to the message's span, so that a click's trace continues through batches.
+/// Continues the traces of the events inside one message, so that a click's trace survives batching. Each distinct
+/// sampled <c>traceparent</c> gets a span that is a child of the event's request and is linked to the message's span.
 /// </summary>
 public sealed class EventSpans : IDisposable
 {

@@ -2,19 +2,21 @@ using System.Diagnostics;
 
 namespace Ecom.ServiceDefaults.Telemetry;
 
-/// <summary>Shows work that is done once for several requests or messages in the traces of those recorded.</summary>
+/// <summary>
+/// Adds work that is done once for a batch of requests or messages to the traces of its sampled members.
+/// </summary>
 public static class GroupSpan
 {
-    // What OpenTelemetry exports by default.
+    // OpenTelemetry's default limit for exported links.
     private const int MostLinks = 128;
     private static readonly ActivitySource _source = new("Ecom.Messaging");
 
     /// <summary>
-    /// Makes the trace of the first recorded member the current one, or none. If others are recorded too, starts a span
-    /// there which links to them, as they do to it.
+    /// Makes the first sampled member's trace current, or clears the current trace if there is none. If other members
+    /// are sampled too, starts a span in that trace with links to and from them.
     /// </summary>
-    /// <param name="members">The group.</param>
-    /// <param name="spanOf">The span that waits for a member; several may have the same.</param>
+    /// <param name="members">The members of the batch.</param>
+    /// <param name="spanOf">Returns the span that is waiting for a member. Several members may share one.</param>
     /// <returns>The span, to be disposed when the work is done; null if there is nothing to link.</returns>
     public static Activity? Start<T>(IReadOnlyList<T> members, Func<T, Activity?> spanOf)
     {

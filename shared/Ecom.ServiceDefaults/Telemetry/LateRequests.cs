@@ -6,15 +6,17 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Ecom.ServiceDefaults.Telemetry;
 
-/// <summary>Hands the requests that were not sampled to <see cref="LateSpans"/> as they end.</summary>
-/// <remarks>By the web server's own events: a middleware that waits would cost each request an allocation.</remarks>
+/// <summary>Passes unsampled requests to <see cref="LateSpans"/> when they end.</summary>
+/// <remarks>
+/// It uses the web server's diagnostic events, because an async middleware would allocate for each request.
+/// </remarks>
 internal sealed class LateRequests : IObserver<KeyValuePair<string, object?>>, IDisposable
 {
     private const string Request = "Microsoft.AspNetCore.Hosting.HttpRequestIn";
     private const string Stop = Request + ".Stop";
     private const string Unhandled = "Microsoft.AspNetCore.Hosting.UnhandledException";
 
-    // Streams and downloads take as long as their reader and their size say.
+    // The duration of streams and downloads depends on their reader and size, so they never count as slow.
     private static readonly string[] _long =
         ["text/event-stream", "application/x-ndjson", "text/csv", "application/octet-stream"];
 
@@ -36,7 +38,7 @@ internal sealed class LateRequests : IObserver<KeyValuePair<string, object?>>, I
 
         if (value.Key == Unhandled)
         {
-            // The answer had begun: its status tells nothing.
+            // The response had already started, so its status code does not show the failure.
             span.SetStatus(ActivityStatusCode.Error);
         }
         else if (value is { Key: Stop, Value: HttpContext context } && IsWatched(context))
@@ -59,7 +61,7 @@ internal sealed class LateRequests : IObserver<KeyValuePair<string, object?>>, I
 
     public void Dispose() => _subscription.Dispose();
 
-    // Not received telemetry: a console that is in trouble would send itself a span for each span.
+    // Incoming telemetry is excluded, because a failing console would send itself a span for each span it receives.
     private static bool IsWatched(HttpContext context) =>
         TelemetryExtensions.IsBusiness(context) && context.Request.ContentType != TelemetryExtensions.OtlpType;
 
@@ -77,7 +79,7 @@ internal sealed class LateRequests : IObserver<KeyValuePair<string, object?>>, I
         return false;
     }
 
-    // The route, not the path or the query: they may name a customer.
+    // Only the route is recorded, because the path and query may identify a customer.
     private static void Describe(Activity span, HttpContext context, bool failed)
     {
         var handled = context.Features.Get<IExceptionHandlerFeature>();

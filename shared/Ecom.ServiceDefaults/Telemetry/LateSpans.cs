@@ -3,15 +3,18 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.ServiceDefaults.Telemetry;
 
-/// <summary>Keeps the one span of a request, message or job that was not sampled, if it failed or was slow.</summary>
+/// <summary>Exports the root span of an unsampled request, message or job if it failed or was slow.</summary>
 /// <remarks>
-/// Such work has an activity all the same, which gives its log lines their trace id. It is marked as recorded as it
-/// ends, and so exported like any other. Listeners are called in the order in which they were made: this one must be
-/// made before OpenTelemetry's, as an instrumentation is.
+/// Unsampled work still has an activity, which gives its log lines a trace id. That activity is marked as recorded when
+/// it ends and is then exported like any other. Listeners are called in creation order, so this one must be created
+/// before OpenTelemetry's, as instrumentations are.
 /// </remarks>
 internal sealed class LateSpans : IDisposable
 {
-    /// <summary>Most failed ones a second, and most slow ones: in an outage all are one or the other.</summary>
+    /// <summary>
+    /// The maximum number of failed spans per second, and separately of slow spans. In an outage every span is one or
+    /// the other.
+    /// </summary>
     public const int EachSecond = 50;
 
     private readonly TelemetryOptions _options;
@@ -33,7 +36,7 @@ internal sealed class LateSpans : IDisposable
     }
 
     /// <summary>Marks an ending span that was not sampled as recorded, if it failed or was slow.</summary>
-    /// <returns>Whether it did.</returns>
+    /// <returns>True if the span was marked.</returns>
     public bool TryKeep(Activity span, bool failed, TimeSpan duration)
     {
         var slow = duration >= (span.Kind == ActivityKind.Server ? _options.SlowRequest : _options.SlowWork);

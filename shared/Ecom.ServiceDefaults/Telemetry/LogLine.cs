@@ -7,9 +7,7 @@ using Microsoft.Extensions.Logging.Console;
 
 namespace Ecom.ServiceDefaults.Telemetry;
 
-/// <summary>
-/// Writes each message as one line: time, level, who logged it, the text, and the trace that it belongs to.
-/// </summary>
+/// <summary>Formats each log entry as one line with time, level, category, text and trace id.</summary>
 internal sealed class LogLine(TimeProvider clock) : ConsoleFormatter(FormatName)
 {
     public const string FormatName = "line";
@@ -44,7 +42,7 @@ internal sealed class LogLine(TimeProvider clock) : ConsoleFormatter(FormatName)
         textWriter.WriteLine();
     }
 
-    // While a server is away, MassTransit logs every attempt of every message, each with kilobytes of stack.
+    // While a server is unavailable, MassTransit logs every attempt of every message with kilobytes of stack trace.
     private bool IsRepeatedRetry(string text, Exception? error)
     {
         if (error is null || !text.StartsWith("R-RETRY ", StringComparison.Ordinal))
@@ -58,7 +56,7 @@ internal sealed class LogLine(TimeProvider clock) : ConsoleFormatter(FormatName)
         }
     }
 
-    // A text that somebody sent cannot pretend to be a line of its own.
+    // Line breaks are removed so that client input cannot forge a log line.
     private static string OnOneLine(string text) => text.ReplaceLineEndings(" ");
 
     private static string NameOf(LogLevel level) => level switch

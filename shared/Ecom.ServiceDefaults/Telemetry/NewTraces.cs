@@ -3,14 +3,14 @@ using OpenTelemetry.Trace;
 
 namespace Ecom.ServiceDefaults.Telemetry;
 
-/// <summary>Keeps every new trace of a quiet service and a few a second of a busy one.</summary>
+/// <summary>Samples every new trace of a quiet service, and a few per second of a busy one.</summary>
 /// <remarks>
-/// A trace begins with a request, a message or a job. A call to another server that belongs to none of them is polling:
-/// it begins no trace, and so does whatever it calls.
+/// A trace starts with a request, a message or a job. An outgoing call outside of these is polling, so neither it nor
+/// anything it calls starts a trace.
 /// </remarks>
 internal sealed class NewTraces(TimeProvider clock) : Sampler
 {
-    /// <summary>Most new traces a second, which may come all at once.</summary>
+    /// <summary>The maximum number of new traces per second, which may all come in one burst.</summary>
     public const int EachSecond = 5;
 
     private static readonly SamplingResult _kept = new(SamplingDecision.RecordAndSample);

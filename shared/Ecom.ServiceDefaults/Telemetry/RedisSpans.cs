@@ -2,20 +2,21 @@ using System.Diagnostics;
 
 namespace Ecom.ServiceDefaults.Telemetry;
 
-/// <summary>Spans of Redis calls, made here and nowhere else, since no instrumentation package exists.</summary>
+/// <summary>Creates all spans for Redis calls, because no instrumentation package exists.</summary>
 public static class RedisSpans
 {
     private static readonly ActivitySource _source = new("Ecom.Redis");
 
     /// <summary>
-    /// Starts a client span for one round trip; dispose it when the answer is there. Null when not sampled.
+    /// Starts a client span for one round trip, or returns null if it is not sampled. Dispose it when the response
+    /// arrives.
     /// </summary>
-    /// <param name="operation">What is done, for example "HGETALL" or "apply deltas".</param>
+    /// <param name="operation">The operation's name, for example "HGETALL" or "apply deltas".</param>
     /// <param name="commands">Commands in the pipelined round trip.</param>
     public static Activity? Start(string operation, int commands = 1)
     {
-        // What belongs to a trace that is not kept is not kept either: decided before a name is made and samplers are
-        // asked.
+        // Children of an unsampled trace are not sampled either. Checking first avoids building the name and calling
+        // samplers.
         if (Activity.Current is { IsAllDataRequested: false })
         {
             return null;

@@ -18,20 +18,21 @@ internal static class TelemetryExtensions
 {
     public const string OtlpType = "application/x-protobuf";
 
-    // Room for series is taken in advance, by each exporter: the default of 2,000 for each instrument of a library
-    // took 20 MB in every service. What is beyond it is added up in a series of its own.
+    // Each exporter preallocates its series. The default of 2,000 per library instrument took 20 MB in every service.
+    // Measurements beyond the limit are added to an overflow series.
     private const int LibrarySeries = 200;
 
-    // The convention's buckets begin at 5 ms, where the limits of reads on the request path end.
+    // The conventional buckets start at 5 ms, which is already the latency limit for reads on the request path.
     private static readonly double[] _requestSeconds =
     [
         0.0005, 0.001, 0.0015, 0.002, 0.003, 0.005, 0.0075, 0.01, 0.015, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
     ];
 
-    // The default buckets are meant for milliseconds. Ours reach from a decision to a training run.
+    // The default buckets are meant for milliseconds. These range from a single decision to a training run.
     private static readonly double[] _ownSeconds = [.. _requestSeconds, 30, 60, 150, 300, 900, 1800, 3600, 7200, 21600];
 
-    // Not those of routing, keys and limits: each tells of every request again what the duration's tags say already.
+    // The meters for routing, authentication and rate limiting are omitted, because they repeat the tags of the request
+    // duration.
     private static readonly string[] _serverMeters =
     [
         "Microsoft.AspNetCore.Hosting", "Microsoft.AspNetCore.Server.Kestrel", "Microsoft.AspNetCore.Diagnostics",
@@ -71,7 +72,7 @@ internal static class TelemetryExtensions
         }
     }
 
-    /// <summary>Buckets of durations, and room for series; null where the defaults serve.</summary>
+    /// <summary>Returns an instrument's histogram buckets or cardinality limit, or null to use the defaults.</summary>
     public static MetricStreamConfiguration? ViewOf(Instrument instrument) => instrument switch
     {
         { Name: "http.server.request.duration" } =>
@@ -86,8 +87,8 @@ internal static class TelemetryExtensions
     public static bool IsBusiness(HttpContext context) =>
         !context.Request.Path.StartsWithSegments("/health") && !context.Request.Path.StartsWithSegments("/metrics");
 
-    // Each exporter of metrics records every measurement again, and the SDK does not read OTEL_METRICS_EXPORTER itself.
-    // Only the exporter of all three signals reads the settings that are for one of them.
+    // Each metrics exporter records every measurement again, and the SDK does not read OTEL_METRICS_EXPORTER itself.
+    // Only the combined exporter for all three signals reads the per-signal settings.
     private static void Export(OpenTelemetryBuilder telemetry, ConfigurationManager settings)
     {
         var isSetBySignal = settings.GetChildren().Any(setting =>

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>Deliveries of a webhook, with its dead letters: list, replay.</summary>
+/// <summary>Lists and replays a webhook's deliveries, including dead letters.</summary>
 internal static class DeliveryEndpoints
 {
     private static readonly string[] _states = ["pending", "delivered", "dead"];
@@ -68,8 +68,8 @@ internal static class DeliveryEndpoints
         return replayed == 1
             ? TypedResults.Ok(new ReplayResponse { Replayed = replayed })
             : TypedResults.Problem(
-                title: "No such delivery that has ended",
-                detail: "It does not exist, or is still being tried.",
+                title: "No such finished delivery",
+                detail: "It does not exist, or is still pending.",
                 statusCode: StatusCodes.Status404NotFound);
     }
 

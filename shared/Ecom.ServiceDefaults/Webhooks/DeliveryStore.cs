@@ -3,17 +3,22 @@ using Npgsql;
 
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>Events on their way to webhooks, each until the receiver took it or it was given up.</summary>
+/// <summary>
+/// Stores webhook deliveries and tracks each until the receiver accepts it or its retries are exhausted.
+/// </summary>
 internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed, TimeProvider clock)
 {
     private const int DaysKept = 30;
     private const int PrunedAtOnce = 5_000;
 
-    /// <summary>Whether anybody subscribes.</summary>
+    /// <summary>Returns whether any webhook exists.</summary>
     public Task<bool> HasWebhooksAsync(CancellationToken cancellation) =>
         database.ExecuteScalarAsync<bool>("select exists (select from webhooks)", null, cancellation);
 
-    /// <summary>Assigns every new event to the webhooks that subscribe to its kind; one replica at a time.</summary>
+    /// <summary>
+    /// Creates a delivery of each new event for every webhook that subscribes to its kind. Run it on one replica at a
+    /// time.
+    /// </summary>
     public async Task FanOutAsync(CancellationToken cancellation)
     {
         var chosen = feed.Subject is null ? ""
@@ -66,7 +71,7 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
             sql, new { webhookId, limit, now = clock.GetUtcNow().UtcDateTime }, cancellation);
     }
 
-    /// <summary>Notes how an attempt ended: delivered, to be tried again, or given up.</summary>
+    /// <summary>Records the outcome of an attempt: delivered, pending a retry, or dead.</summary>
     /// <returns>The state of the delivery.</returns>
     public async Task<string> NoteAsync(DueDelivery delivery, Attempt attempt, CancellationToken cancellation)
     {
@@ -97,7 +102,7 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
         return state;
     }
 
-    /// <summary>Deliveries of a webhook in the order of their making, after a number.</summary>
+    /// <summary>Lists a webhook's deliveries after the given number, in creation order.</summary>
     public async Task<IReadOnlyList<Delivery>> ListAsync(
         Guid webhookId, string? state, long after, int limit, CancellationToken cancellation)
     {
@@ -113,8 +118,8 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
         return await database.QueryAsync<Delivery>(sql, new { webhookId, state, after, limit }, cancellation);
     }
 
-    /// <summary>Sends deliveries again that have ended, under their old ids.</summary>
-    /// <returns>How many.</returns>
+    /// <summary>Queues finished deliveries to be sent again with their original ids.</summary>
+    /// <returns>The number of deliveries queued.</returns>
     public async Task<int> ReplayAsync(Guid webhookId, ReplayedRange range, CancellationToken cancellation)
     {
         var sql = $"""
@@ -143,7 +148,7 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
             cancellation);
     }
 
-    /// <summary>Deletes some of what was delivered long ago; dead letters stay, with their events.</summary>
+    /// <summary>Deletes one batch of old successful deliveries. Dead letters and their events are retained.</summary>
     /// <returns>Whether there may be more.</returns>
     public async Task<bool> PruneSomeAsync(CancellationToken cancellation)
     {

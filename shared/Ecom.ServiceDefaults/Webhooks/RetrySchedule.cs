@@ -1,6 +1,6 @@
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>When a delivery that failed is tried again: ten times within a little more than a day.</summary>
+/// <summary>Schedules the retries of a failed delivery: ten within a little more than a day.</summary>
 internal static class RetrySchedule
 {
     private static readonly TimeSpan[] _waits =
@@ -10,6 +10,6 @@ internal static class RetrySchedule
         TimeSpan.FromHours(6), TimeSpan.FromHours(11),
     ];
 
-    /// <summary>The wait after a number of failed attempts; null when it is given up.</summary>
+    /// <summary>Returns the delay after a number of failed attempts, or null if the retries are exhausted.</summary>
     public static TimeSpan? After(int attempts) => attempts <= _waits.Length ? _waits[attempts - 1] : null;
 }

@@ -2,41 +2,47 @@ using System.Text.Json.Serialization;
 
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>A subscription. Its secret is shown once, when it is made.</summary>
+/// <summary>A webhook subscription. Its secret is returned only once, when it is created.</summary>
 internal sealed record Webhook
 {
     public required Guid WebhookId { get; init; }
 
     public required string Url { get; init; }
 
-    /// <summary>Kinds of events; empty is all.</summary>
+    /// <summary>The event kinds that it receives. Empty means all.</summary>
     public required string[] Kinds { get; init; }
 
-    /// <summary>What it is limited to; empty is all, and null where only kinds can be chosen.</summary>
+    /// <summary>
+    /// The subject ids that it is limited to. Empty means all. Null if the service filters only by kind.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string[]? Subjects { get; init; }
 
-    /// <summary>Until when the secret before the last rotation signs too; null if it does not.</summary>
+    /// <summary>
+    /// The time until which the previous secret also signs deliveries after a rotation, or null if it does not.
+    /// </summary>
     public required DateTimeOffset? PreviousUntil { get; init; }
 
     public required string CreatedBy { get; init; }
 
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>Deliveries that wait.</summary>
+    /// <summary>The number of pending deliveries.</summary>
     public required int Pending { get; init; }
 
-    /// <summary>Deliveries that were given up: dead letters.</summary>
+    /// <summary>The number of dead letters, which are deliveries whose retries are exhausted.</summary>
     public required int Dead { get; init; }
 }
 
-/// <summary>An event on its way to a webhook.</summary>
+/// <summary>The delivery of one event to one webhook.</summary>
 internal sealed record Delivery
 {
-    /// <summary>The same at every attempt and replay: the receiver tells by it what it has.</summary>
+    /// <summary>
+    /// The id, which is the same on every attempt and replay, so that the receiver can detect duplicates.
+    /// </summary>
     public required Guid DeliveryId { get; init; }
 
-    /// <summary>The cursor of lists.</summary>
+    /// <summary>The sequence number used as the paging cursor.</summary>
     public required long Number { get; init; }
 
     /// <summary>Position of the event.</summary>
@@ -44,7 +50,7 @@ internal sealed record Delivery
 
     public required string Kind { get; init; }
 
-    /// <summary>pending, delivered or dead.</summary>
+    /// <summary>One of "pending", "delivered" or "dead".</summary>
     public required string State { get; init; }
 
     /// <summary>The number of delivery attempts so far.</summary>
@@ -53,7 +59,7 @@ internal sealed record Delivery
     /// <summary>The time of the next attempt.</summary>
     public required DateTimeOffset NextAt { get; init; }
 
-    /// <summary>Status of the last answer; null if there was none.</summary>
+    /// <summary>The HTTP status of the last response, or null if there was none.</summary>
     public required int? LastStatus { get; init; }
 
     public required string? LastError { get; init; }
@@ -61,7 +67,7 @@ internal sealed record Delivery
     public required DateTimeOffset? FinishedAt { get; init; }
 }
 
-/// <summary>All that an attempt needs.</summary>
+/// <summary>A delivery that is due, with everything needed to send it.</summary>
 internal sealed record DueDelivery
 {
     public required Guid DeliveryId { get; init; }
@@ -89,8 +95,8 @@ internal sealed record DueDelivery
     public required string Body { get; init; }
 }
 
-/// <summary>How an attempt ended.</summary>
-/// <param name="IsDelivered">Whether the receiver said 2xx.</param>
-/// <param name="Status">Its answer; null if it gave none.</param>
-/// <param name="Error">What went wrong; null if nothing.</param>
+/// <summary>The outcome of a delivery attempt.</summary>
+/// <param name="IsDelivered">Whether the receiver responded with 2xx.</param>
+/// <param name="Status">The HTTP status, or null if there was no response.</param>
+/// <param name="Error">The error, or null on success.</param>
 internal sealed record Attempt(bool IsDelivered, int? Status, string? Error);

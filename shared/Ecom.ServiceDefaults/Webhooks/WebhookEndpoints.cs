@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>Subscriptions to what happens.</summary>
+/// <summary>Manages webhook subscriptions.</summary>
 internal static class WebhookEndpoints
 {
     private const int Most = 50;

@@ -3,13 +3,13 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>Signed events for addresses that somebody subscribed, in the same way from every service.</summary>
+/// <summary>Adds signed webhooks, which work the same way in every service.</summary>
 public static class WebhookExtensions
 {
-    /// <summary>Adds subscriptions, and the job that sends. Needs PostgreSQL.</summary>
+    /// <summary>Adds webhook subscriptions and the delivery job. Requires PostgreSQL.</summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="feed">The events to send.</param>
-    /// <param name="options">Where it may be sent.</param>
+    /// <param name="options">Provides the options that restrict target addresses.</param>
     public static WebApplicationBuilder AddWebhooks(
         this WebApplicationBuilder builder, WebhookFeed feed, Func<IServiceProvider, WebhookOptions> options)
     {

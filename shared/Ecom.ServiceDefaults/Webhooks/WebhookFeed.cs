@@ -1,33 +1,39 @@
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>What a service tells by webhook. Its schema has the tables webhooks and webhook_deliveries.</summary>
+/// <summary>
+/// Describes the events that a service sends by webhook. The service's schema must have the tables webhooks and
+/// webhook_deliveries.
+/// </summary>
 public sealed record WebhookFeed
 {
     /// <summary>
-    /// Table of its events: position, event_id, kind, version, body (JSON) and at. No position may appear behind a
-    /// greater one, so whoever adds events takes a lock until the end of the transaction.
+    /// The event table, with the columns position, event_id, kind, version, body (JSON) and at. Positions must become
+    /// visible in order, so writers hold a lock until their transaction ends.
     /// </summary>
     public required string Events { get; init; }
 
     /// <summary>Kinds of events that can be subscribed to.</summary>
     public required IReadOnlyList<string> Kinds { get; init; }
 
-    /// <summary>Scope that subscribing needs.</summary>
+    /// <summary>The scope required to subscribe.</summary>
     public required string Scope { get; init; }
 
     /// <summary>
-    /// What else can be chosen besides kinds; null if there is nothing. The table webhooks has a column subjects then.
+    /// An additional filter besides kinds, or null if there is none. If it is set, the table webhooks must have a
+    /// column subjects.
     /// </summary>
     public WebhookSubject? Subject { get; init; }
 
-    /// <summary>Whether events are kept when nobody waits for them; else they go 30 days after they happened.</summary>
+    /// <summary>
+    /// Whether events are retained indefinitely. Otherwise events without deliveries are deleted after 30 days.
+    /// </summary>
     public bool KeepsEvents { get; init; }
 
     /// <summary>Counts an attempt by its result: delivered, retry or dead.</summary>
     public required Action<string> Count { get; init; }
 }
 
-/// <summary>What events are about, for example an audience.</summary>
-/// <param name="Column">The column that names it, of the events and of its own table.</param>
-/// <param name="Table">The table of all that there are.</param>
+/// <summary>The kind of entity that events are about, for example an audience.</summary>
+/// <param name="Column">The column with its id, in both the event table and its own table.</param>
+/// <param name="Table">The table that lists these entities.</param>
 public sealed record WebhookSubject(string Column, string Table);

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.ServiceDefaults.Webhooks;
 
 /// <summary>
-/// Sends events to webhooks: one replica at a time, all webhooks in parallel, so that one that hangs holds up
-/// itself only. A crash between an answer and its note sends again, under the same delivery id.
+/// Sends events to webhooks from one replica at a time. Webhooks are served in parallel, so a slow receiver delays only
+/// itself. A crash before a response is recorded sends the event again with the same delivery id.
 /// </summary>
 internal sealed class WebhookJob(
     DeliveryStore deliveries,
@@ -36,7 +36,7 @@ internal sealed class WebhookJob(
     {
         if (clock.GetUtcNow() >= _prunesAt)
         {
-            // Put off first, so that a pruning that keeps failing does not keep events from being sent.
+            // The next pruning is scheduled first, so that repeated failures cannot block deliveries.
             _prunesAt = clock.GetUtcNow() + _betweenPrunings;
             if (await deliveries.PruneSomeAsync(cancellation))
             {
@@ -74,7 +74,7 @@ internal sealed class WebhookJob(
         }
         finally
         {
-            // What is under way must end before another replica may begin.
+            // Deliveries in flight must finish before another replica can take over.
             await Task.WhenAll(busy.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

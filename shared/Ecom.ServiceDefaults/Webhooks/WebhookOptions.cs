@@ -1,6 +1,8 @@
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>Section <c>Webhooks</c> of a service's own: where events may be sent.</summary>
+/// <summary>
+/// The <c>Webhooks</c> subsection of a service's configuration, which restricts where events may be sent.
+/// </summary>
 public sealed class WebhookOptions
 {
     /// <summary>Whether http and https to this machine are allowed: for development. Default false.</summary>

@@ -2,74 +2,78 @@ using System.ComponentModel.DataAnnotations;
 
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>A subscription to be made.</summary>
+/// <summary>A request to create a webhook.</summary>
 /// <example>{"url": "https://shop.example/hooks/ecom"}</example>
 internal sealed record WebhookRequest
 {
-    /// <summary>Where to: https, a public address; required.</summary>
+    /// <summary>The public HTTPS URL that receives the events. Required.</summary>
     [Required]
     public string? Url { get; init; }
 
-    /// <summary>Kinds of events; null or empty is all.</summary>
+    /// <summary>The event kinds to receive. Null or empty means all.</summary>
     public string[]? Kinds { get; init; }
 
-    /// <summary>Ids to be limited to, such as audiences, where there are any; null or empty is all.</summary>
+    /// <summary>
+    /// Limits events to these subject ids, such as audiences, if the service has subjects. Null or empty means all.
+    /// </summary>
     public string[]? Subjects { get; init; }
 }
 
-/// <summary>A new secret: it is shown this once.</summary>
+/// <summary>A webhook with its new secret, which is returned only once.</summary>
 internal sealed record SecretResponse
 {
-    /// <summary>The key of the HMAC, the whole text.</summary>
+    /// <summary>The signing secret. The entire text, including its prefix, is the HMAC key.</summary>
     public required string Secret { get; init; }
 
     public required Webhook Webhook { get; init; }
 }
 
-/// <summary>A rotation.</summary>
+/// <summary>A request to rotate a webhook's secret.</summary>
 /// <example>{"overlapHours": 24}</example>
 internal sealed record RotateRequest
 {
-    /// <summary>How long the secret until now signs too: 0–168 hours, 24 by default.</summary>
+    /// <summary>
+    /// The hours during which the previous secret also signs deliveries, from 0 to 168. The default is 24.
+    /// </summary>
     public int? OverlapHours { get; init; }
 }
 
-/// <summary>Which ended deliveries to send again: all that fit everything that is given.</summary>
+/// <summary>Selects the finished deliveries to send again. A delivery must match all provided filters.</summary>
 /// <example>{"since": "2026-03-01T00:00:00Z"}</example>
 internal sealed record ReplayRequest
 {
-    /// <summary>First position of an event; null is the first.</summary>
+    /// <summary>The lowest event position, inclusive. Null means no lower limit.</summary>
     public long? From { get; init; }
 
-    /// <summary>Last position; null is the last.</summary>
+    /// <summary>The highest event position, inclusive. Null means no upper limit.</summary>
     public long? To { get; init; }
 
-    /// <summary>When the first event happened; null is the first.</summary>
+    /// <summary>The earliest event time, inclusive. Null means no lower limit.</summary>
     public DateTimeOffset? Since { get; init; }
 
-    /// <summary>When the last event happened; null is the last.</summary>
+    /// <summary>The latest event time, inclusive. Null means no upper limit.</summary>
     public DateTimeOffset? Until { get; init; }
 
-    /// <summary>True sends delivered ones again too; else dead letters only.</summary>
+    /// <summary>Whether successful deliveries are sent again as well as dead letters.</summary>
     public bool Delivered { get; init; }
 }
 
-/// <summary>What a replay did.</summary>
+/// <summary>The result of a replay.</summary>
 internal sealed record ReplayResponse
 {
-    /// <summary>Deliveries that are sent again.</summary>
+    /// <summary>The number of deliveries that will be sent again.</summary>
     public required int Replayed { get; init; }
 }
 
-/// <summary>What a receiver made of a test event.</summary>
+/// <summary>The result of sending a test event.</summary>
 internal sealed record TestResponse
 {
-    /// <summary>Whether it said 2xx.</summary>
+    /// <summary>Whether the receiver responded with 2xx.</summary>
     public required bool IsDelivered { get; init; }
 
-    /// <summary>Its answer; null if it gave none.</summary>
+    /// <summary>The receiver's HTTP status, or null if there was no response.</summary>
     public required int? Status { get; init; }
 
-    /// <summary>What went wrong; null if nothing.</summary>
+    /// <summary>The error, or null on success.</summary>
     public required string? Error { get; init; }
 }

@@ -6,8 +6,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.ServiceDefaults.Webhooks;
 
 /// <summary>
-/// Makes secrets and keeps them encrypted (AES-256-GCM, the key derived from <c>Privacy:HashKey</c>): a copy of the
-/// database alone signs nothing.
+/// Generates secrets and encrypts them for storage with AES-256-GCM, using a key derived from <c>Privacy:HashKey</c>. A
+/// copy of the database is therefore not enough to sign deliveries.
 /// </summary>
 internal sealed class WebhookSecrets(IOptions<PrivacyOptions> privacy, ServiceIdentity service)
 {
@@ -33,7 +33,7 @@ internal sealed class WebhookSecrets(IOptions<PrivacyOptions> privacy, ServiceId
         return [.. nonce, .. tag, .. cipher];
     }
 
-    /// <exception cref="CryptographicException">It was changed, or encrypted with another key.</exception>
+    /// <exception cref="CryptographicException">The data was modified or encrypted with another key.</exception>
     public string Decrypt(byte[] stored)
     {
         var (nonce, tag) = (AesGcm.NonceByteSizes.MaxSize, AesGcm.TagByteSizes.MaxSize);

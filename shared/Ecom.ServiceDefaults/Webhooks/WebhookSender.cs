@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>Sends an event to its receiver, once: no redirects, no proxy, ten seconds.</summary>
+/// <summary>Makes one delivery attempt, without redirects or a proxy and with a ten-second timeout.</summary>
 internal sealed class WebhookSender : IDisposable
 {
     private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(10);

@@ -4,15 +4,17 @@ using System.Text;
 
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>Proves to a receiver that a delivery is ours and fresh.</summary>
+/// <summary>Signs deliveries so that a receiver can verify their origin and age.</summary>
 internal static class WebhookSignature
 {
     public const string Header = "X-Ecom-Signature";
 
-    /// <summary>HMAC-SHA256 of "timestamp.body" with each live secret: <c>t=…,v1=…[,v1=…]</c>.</summary>
-    /// <param name="secrets">Secrets as they were shown; the UTF-8 of the whole text is the key.</param>
-    /// <param name="at">When it is sent; the receiver refuses what is old.</param>
-    /// <param name="body">What is sent, byte by byte.</param>
+    /// <summary>Computes the HMAC-SHA256 of "timestamp.body" with each valid secret: <c>t=…,v1=…[,v1=…]</c>.</summary>
+    /// <param name="secrets">
+    /// The secrets as returned to the client. The UTF-8 bytes of the entire text are the key.
+    /// </param>
+    /// <param name="at">The time of sending, which lets the receiver reject old deliveries.</param>
+    /// <param name="body">The exact request body.</param>
     public static string Of(IEnumerable<string> secrets, DateTimeOffset at, string body)
     {
         var seconds = at.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);

@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Ecom.ServiceDefaults.Webhooks;
 
-/// <summary>Keeps subscriptions.</summary>
+/// <summary>Stores webhook subscriptions.</summary>
 internal sealed class WebhookStore(
     NpgsqlDataSource database, WebhookFeed feed, WebhookSecrets secrets, TimeProvider clock)
 {
@@ -32,7 +32,7 @@ internal sealed class WebhookStore(
             sql, new { webhookId, now = clock.GetUtcNow().UtcDateTime }, cancellation);
     }
 
-    /// <summary>The first subject that there is not; null if all are known.</summary>
+    /// <summary>Returns the first subject that does not exist, or null if all exist.</summary>
     public async Task<string?> FindUnknownAsync(string[] subjects, CancellationToken cancellation)
     {
         if (subjects.Length == 0 || feed.Subject is not { } subject)
@@ -48,8 +48,8 @@ internal sealed class WebhookStore(
         return await database.ExecuteScalarAsync<string?>(sql, new { subjects }, cancellation);
     }
 
-    /// <summary>Subscribes to what happens from now on.</summary>
-    /// <returns>Its id and secret; null if there are too many.</returns>
+    /// <summary>Creates a subscription to future events.</summary>
+    /// <returns>The id and secret, or null if the maximum number of webhooks is reached.</returns>
     public async Task<(Guid WebhookId, string Secret)?> AddAsync(
         string url, string[] kinds, string[] subjects, int most, string by, CancellationToken cancellation)
     {
@@ -81,7 +81,7 @@ internal sealed class WebhookStore(
         return added == 1 ? (webhookId, secret) : null;
     }
 
-    /// <summary>An event of no meaning, to try a receiver with; null if there is no such webhook.</summary>
+    /// <summary>Creates a test delivery for checking a receiver. Returns null if the webhook does not exist.</summary>
     public async Task<DueDelivery?> MakeTestAsync(Guid webhookId, CancellationToken cancellation)
     {
         const string Sql = """
@@ -101,7 +101,7 @@ internal sealed class WebhookStore(
             "delete from webhooks where webhook_id = @webhookId", new { webhookId }, cancellation) == 1;
     }
 
-    /// <summary>Makes a new secret; the old one also signs for a while.</summary>
+    /// <summary>Generates a new secret. The previous one also signs during the overlap.</summary>
     /// <returns>The new secret; null if there is no such webhook.</returns>
     public async Task<string?> RotateAsync(Guid webhookId, TimeSpan overlap, CancellationToken cancellation)
     {

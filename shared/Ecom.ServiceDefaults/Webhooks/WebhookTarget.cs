@@ -4,13 +4,14 @@ using System.Net.Sockets;
 namespace Ecom.ServiceDefaults.Webhooks;
 
 /// <summary>
-/// Where events may be sent: whoever may subscribe must not reach, through this service, what only it can reach.
+/// Restricts webhook targets, so that a subscriber cannot use this service to reach internal addresses (server-side
+/// request forgery).
 /// </summary>
 internal static class WebhookTarget
 {
     private const int LongestUrl = 2_000;
 
-    // Not for the public, of both families; mapped and translated addresses hide others.
+    // Non-public IPv4 and IPv6 ranges. Mapped and translated addresses can hide other addresses.
     private static readonly IPNetwork[] _private =
     [
         IPNetwork.Parse("10.0.0.0/8"), IPNetwork.Parse("172.16.0.0/12"), IPNetwork.Parse("192.168.0.0/16"),
@@ -25,7 +26,7 @@ internal static class WebhookTarget
         IPNetwork.Parse("2002::/16"), IPNetwork.Parse("fe80::/10"), IPNetwork.Parse("ff00::/8"),
     ];
 
-    /// <summary>What is wrong with an address of the web; null if nothing.</summary>
+    /// <summary>Returns why a URL is not allowed, or null if it is valid.</summary>
     public static string? ProblemOf(string? url, WebhookOptions options)
     {
         if (url is not { Length: > 0 and <= LongestUrl } || !Uri.TryCreate(url, UriKind.Absolute, out var uri))
@@ -50,7 +51,7 @@ internal static class WebhookTarget
         return isOurs ? "Must be a public address." : null;
     }
 
-    /// <summary>Whether an address that a name led to may be connected to.</summary>
+    /// <summary>Returns whether a resolved IP address may be connected to.</summary>
     public static bool IsAllowed(IPAddress address, WebhookOptions options)
     {
         var real = address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
@@ -59,8 +60,11 @@ internal static class WebhookTarget
                 && (options.AllowPrivateNetworks || !_private.Any(network => network.Contains(real)));
     }
 
-    /// <summary>Connects to a name at an allowed address: asked here, so that nobody swaps it.</summary>
-    /// <exception cref="HttpRequestException">It has none.</exception>
+    /// <summary>
+    /// Resolves a host and connects to one of its allowed addresses. Resolving here prevents DNS rebinding after the
+    /// check.
+    /// </summary>
+    /// <exception cref="HttpRequestException">The host has no allowed address.</exception>
     public static async ValueTask<Stream> ConnectAsync(
         DnsEndPoint target, WebhookOptions options, CancellationToken cancellation)
     {

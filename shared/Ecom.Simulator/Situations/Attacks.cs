@@ -1,6 +1,6 @@
 namespace Ecom.Simulator.Situations;
 
-/// <summary>What criminals do.</summary>
+/// <summary>The fraud scenarios.</summary>
 internal static class Attacks
 {
     private static readonly string[] _abroad = ["US", "BR", "RO", "VN", "NG", "TR", "ID"];
@@ -33,7 +33,7 @@ internal static class Attacks
         }
     }
 
-    // The bank refuses most; the shop sells on meanwhile.
+    // The bank declines most attempts, while normal sales continue.
     private static void CardsFromEverywhere(Scene scene)
     {
         var (isGuest, amount) = (scene.Dice.Chance(0.5), scene.Dice.Uniform(1, 10));

@@ -1,6 +1,6 @@
 namespace Ecom.Simulator.Situations;
 
-/// <summary>What honest customers do, and shops must live with.</summary>
+/// <summary>The scenarios of genuine customers, which a shop should not block.</summary>
 internal static class GenuineSituations
 {
     private static readonly string[] _neighbours = ["FR", "DE", "IE", "NL", "ES", "BE", "US"];
@@ -122,7 +122,7 @@ internal static class GenuineSituations
         scene.Pay(shopper, amount);
     }
 
-    // Vouchers and small things among them; the last ones are judged.
+    // The payments include vouchers and small items. Only the last ones are evaluated.
     private static void Rush(Scene scene, double refused)
     {
         const int Judged = 40;

@@ -1,11 +1,11 @@
 namespace Ecom.Simulator.Situations;
 
-/// <summary>One variation of a situation: people are invented and pay, and time goes on.</summary>
+/// <summary>Builds one variation of a situation by generating shoppers and payments over time.</summary>
 internal sealed class Scene
 {
     private const double UsualAmount = 45;
 
-    // All situations happen within one week; what the shop knows before them ends with the day before it.
+    // All situations happen within one week. The shop's prior history ends before that week.
     private static readonly DateTimeOffset _monday = new(2026, 5, 18, 0, 0, 0, TimeSpan.Zero);
 
     private static readonly string[] _domains =
@@ -15,7 +15,7 @@ internal sealed class Scene
     private readonly string _id;
 
     /// <param name="seed">Seed of the run.</param>
-    /// <param name="name">What is played.</param>
+    /// <param name="name">The name of the situation.</param>
     /// <param name="variation">Number of the variation.</param>
     public Scene(int seed, string name, int variation)
     {
@@ -26,13 +26,13 @@ internal sealed class Scene
 
     public Dice Dice { get; }
 
-    /// <summary>The time that the next payment is tried.</summary>
+    /// <summary>The time of the next payment attempt.</summary>
     public DateTimeOffset Now { get; private set; }
 
-    /// <summary>All payments in the order of time.</summary>
+    /// <summary>All payments, in chronological order.</summary>
     public IReadOnlyList<StagedPayment> Payments => [.. _payments.OrderBy(payment => payment.At)];
 
-    /// <summary>Somebody with everything of their own, at home in a country.</summary>
+    /// <summary>Creates a shopper in a country, with a unique device, card and address.</summary>
     public Shopper NewShopper(string country = "GB")
     {
         var (id, home) = (Dice.Hex(12), $"home {Dice.Hex(12)}");
@@ -52,7 +52,7 @@ internal sealed class Scene
         };
     }
 
-    /// <summary>The same who has bought here for months.</summary>
+    /// <summary>Creates a shopper with several months of order history.</summary>
     public Shopper Regular(string country = "GB")
     {
         var shopper = NewShopper(country);
@@ -73,32 +73,32 @@ internal sealed class Scene
 
     public string NewAddress() => $"address {Dice.Hex(12)}";
 
-    // A private range: nobody's address.
+    // A private address range.
     public string NewIp() => $"10.{Dice.Int(0, 256)}.{Dice.Int(0, 256)}.{Dice.Int(1, 255)}";
 
-    /// <summary>An amount around one, in minor units.</summary>
+    /// <summary>Returns a random amount, in minor units, near the given amount in major units.</summary>
     public long About(double amount) => (long)(100 * Dice.LogNormal(amount, 0.25));
 
-    /// <summary>Lets time go by.</summary>
+    /// <summary>Advances the time by a random number of minutes.</summary>
     public void Wait(double fromMinutes, double toMinutes) =>
         Now = Now.AddMinutes(Dice.Uniform(fromMinutes, toMinutes));
 
-    /// <summary>Goes to an hour of the day.</summary>
+    /// <summary>Sets the time to a random hour of the current day within a range.</summary>
     public void GoTo(double fromHour, double toHour) =>
         Now = new DateTimeOffset(Now.Date, TimeSpan.Zero).AddHours(Dice.Uniform(fromHour, toHour));
 
-    /// <summary>Somebody pays now.</summary>
-    /// <param name="shopper">Who.</param>
+    /// <summary>Adds a payment at the current time.</summary>
+    /// <param name="shopper">The payer.</param>
     /// <param name="amount">Minor units.</param>
-    /// <param name="succeeds">What the bank says if it is asked.</param>
-    /// <param name="isJudged">Whether the situation is about it.</param>
+    /// <param name="succeeds">Whether the bank would authorise the payment.</param>
+    /// <param name="isJudged">Whether the payment counts in the evaluation.</param>
     public void Pay(Shopper shopper, long amount, bool succeeds = true, bool isJudged = true) =>
         _payments.Add(Payment(shopper, Now, amount) with { Succeeds = succeeds, IsJudged = isJudged });
 
-    /// <summary>Somebody paid before the week of the situations.</summary>
-    /// <param name="shopper">Who.</param>
-    /// <param name="daysBefore">How long before it.</param>
-    /// <param name="succeeds">What the bank said.</param>
+    /// <summary>Adds a payment before the week of the situations.</summary>
+    /// <param name="shopper">The payer.</param>
+    /// <param name="daysBefore">The number of days before that week.</param>
+    /// <param name="succeeds">Whether the bank authorised the payment.</param>
     /// <param name="fraudKnownBefore">Days before the week when it became known as fraud; null if it did not.</param>
     public void PayBefore(
         Shopper shopper, double daysBefore, bool succeeds = true, double? fraudKnownBefore = null)
@@ -112,9 +112,9 @@ internal sealed class Scene
         });
     }
 
-    /// <summary>Somebody sent goods back before the week of the situations.</summary>
-    /// <param name="shopper">Who.</param>
-    /// <param name="share">Of how many orders.</param>
+    /// <summary>Refunds some of a shopper's orders before the week of the situations.</summary>
+    /// <param name="shopper">The payer.</param>
+    /// <param name="share">The probability that each order is refunded.</param>
     public void SendBack(Shopper shopper, double share)
     {
         for (var at = 0; at < _payments.Count; at++)
@@ -127,8 +127,8 @@ internal sealed class Scene
         }
     }
 
-    /// <summary>An ordinary day goes on meanwhile: others pay, a few are refused by their banks.</summary>
-    /// <param name="payments">How many within the hour before now.</param>
+    /// <summary>Adds background payments by other shoppers, a few of which are declined.</summary>
+    /// <param name="payments">The number of payments within the past hour.</param>
     public void PayAround(int payments)
     {
         for (; payments > 0; payments--)

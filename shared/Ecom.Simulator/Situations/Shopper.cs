@@ -1,6 +1,6 @@
 namespace Ecom.Simulator.Situations;
 
-/// <summary>Who pays, with what, from where, and where the goods go.</summary>
+/// <summary>A payer's account, device, card and addresses.</summary>
 public sealed record Shopper
 {
     /// <summary>Account; null for a guest.</summary>
@@ -24,15 +24,15 @@ public sealed record Shopper
     /// <summary>ISO 3166 country of its issuer.</summary>
     public required string CardCountry { get; init; }
 
-    /// <summary>ISO 3166 country of the bill.</summary>
+    /// <summary>The ISO 3166 billing country.</summary>
     public required string BillingCountry { get; init; }
 
-    /// <summary>Postal address of the bill.</summary>
+    /// <summary>The billing address.</summary>
     public required string BillingAddress { get; init; }
 
-    /// <summary>ISO 3166 country of the goods.</summary>
+    /// <summary>The ISO 3166 shipping country.</summary>
     public required string ShippingCountry { get; init; }
 
-    /// <summary>Postal address of the goods.</summary>
+    /// <summary>The shipping address.</summary>
     public required string ShippingAddress { get; init; }
 }

@@ -1,6 +1,7 @@
 namespace Ecom.Simulator.Situations;
 
-/// <summary>Something that happens in shops, honest or not, played with other people, amounts and times each time.
+/// <summary>
+/// A genuine or fraudulent payment scenario that can be replayed with different people, amounts and times.
 /// </summary>
 public sealed class Situation
 {
@@ -9,10 +10,10 @@ public sealed class Situation
     private Situation(string name, bool isAttack, Action<Scene> play) =>
         (Name, IsAttack, _play) = (name, isAttack, play);
 
-    /// <summary>What happens, in some words.</summary>
+    /// <summary>A short description.</summary>
     public string Name { get; }
 
-    /// <summary>Whether its judged payments are fraud.</summary>
+    /// <summary>Whether its evaluated payments are fraud.</summary>
     public bool IsAttack { get; }
 
     /// <summary>All situations, those of genuine customers first.</summary>
@@ -32,7 +33,7 @@ public sealed class Situation
         return scene.Payments;
     }
 
-    /// <summary>What the shop sold before any situation: it is common to all.</summary>
+    /// <summary>Returns the shop's prior payment history, which all situations share.</summary>
     /// <param name="seed">Seed of the run.</param>
     public static IReadOnlyList<StagedPayment> ShopBefore(int seed)
     {

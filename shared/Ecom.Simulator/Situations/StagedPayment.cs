@@ -6,22 +6,22 @@ public sealed record StagedPayment
     /// <summary>Unique within a run.</summary>
     public required string PaymentId { get; init; }
 
-    /// <summary>When it is tried.</summary>
+    /// <summary>The time of the attempt.</summary>
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>Who pays.</summary>
+    /// <summary>The payer.</summary>
     public required Shopper Shopper { get; init; }
 
     /// <summary>Minor units.</summary>
     public required long Amount { get; init; }
 
-    /// <summary>What the bank says if it is asked.</summary>
+    /// <summary>Whether the bank would authorise the payment.</summary>
     public bool Succeeds { get; init; } = true;
 
-    /// <summary>Whether the situation is about it: others only happen before it, or at the same time.</summary>
+    /// <summary>Whether the payment counts in the evaluation. Other payments are history or background.</summary>
     public bool IsJudged { get; init; } = true;
 
-    /// <summary>When the money goes back; null if it does not.</summary>
+    /// <summary>When the payment is refunded; null if it is not.</summary>
     public DateTimeOffset? RefundedAt { get; init; }
 
     /// <summary>When it becomes known as fraud; null if it does not.</summary>

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Console;
 
-/// <summary>A console on a database of its own.</summary>
+/// <summary>Runs the console on its own database.</summary>
 public sealed class ConsoleFixture : IAsyncLifetime
 {
     private readonly Backends _backends = new();
@@ -30,7 +30,7 @@ public sealed class ConsoleFixture : IAsyncLifetime
         {
             builder.AddConsole();
 
-            // A page leaves out each part that a service does not give within five seconds.
+            // A page omits any section whose service does not respond within five seconds.
             builder.Services.AddHttpClient<ServiceSource>(http => http.Timeout = TimeSpan.FromMinutes(1));
         },
         app => app.MapConsole(),

@@ -7,11 +7,13 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Console;
 
-/// <summary>What the pages about traces read costs what they show, however many spans were kept.</summary>
+/// <summary>
+/// The cost of the trace queries depends on the size of the result, not on the number of stored spans.
+/// </summary>
 public sealed class ConsolePlanTests(Backends backends)
     : PlanTests(backends, "console", builder => builder.AddConsole())
 {
-    // Not the clock's time: at some hours a day would hold so few spans that reading them all is the cheapest plan.
+    // A fixed time: early in a day there would be so few spans that a full scan is the cheapest plan.
     private static readonly DateTimeOffset Newest = new(2026, 3, 12, 22, 0, 0, TimeSpan.Zero);
 
     // Traces of five spans, spread over two days; one in a hundred is of an order, one in ten links to the one before.

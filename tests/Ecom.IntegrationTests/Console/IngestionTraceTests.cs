@@ -20,7 +20,7 @@ public sealed class IngestionTraceTests(ConsoleFixture console, IngestionFixture
             ("OTEL_EXPORTER_OTLP_HEADERS", $"X-Api-Key={ServiceHost.KeyOf(Scopes.Ingest)}"),
             ("OTEL_BSP_SCHEDULE_DELAY", "100"),
 
-            // The exporter gets the spans of all tests of the process, and drops what is too much or too late.
+            // The exporter receives the spans of all tests in the process, and drops them on overflow or timeout.
             ("OTEL_BSP_MAX_QUEUE_SIZE", "50000"),
             ("OTEL_EXPORTER_OTLP_TIMEOUT", "60000"));
         await using var closingDatabase = database;

@@ -80,7 +80,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
         }
 
         using var ops = console.Host.CreateClient(Scopes.Ops);
-        // Each shows the other once that one is stored as well.
+        // Each trace shows the other once both are stored.
         await ReadTraceAsync(ops, messageTraceId, spans: 1);
         var fromClick = await ReadTraceAsync(ops, traceId, spans: 1);
         var fromMessage = await ReadTraceAsync(ops, messageTraceId, spans: 1);
@@ -388,7 +388,7 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
 
     private static string NewId() => Guid.NewGuid().ToString("N");
 
-    // A provider that is disposed gives its last export five seconds, and then breaks it off.
+    // A disposed provider cancels its last export after five seconds.
     private sealed class FlushedAtEnd(TracerProvider provider) : IDisposable
     {
         public void Dispose()

@@ -11,7 +11,7 @@ namespace Ecom.IntegrationTests.Console;
 
 public sealed class OwnTelemetryTests(Backends backends) : IClassFixture<Backends>
 {
-    // Another address of this machine than that of all others, so that nobody takes the port before the console does.
+    // A loopback address that no other test uses, so that the port is still free when the console binds it.
     private static readonly System.Net.IPAddress _own = System.Net.IPAddress.Parse("127.0.0.2");
 
     [Fact]
@@ -31,7 +31,7 @@ public sealed class OwnTelemetryTests(Backends backends) : IClassFixture<Backend
                 ["OTEL_EXPORTER_OTLP_HEADERS"] = $"X-Api-Key={ServiceHost.KeyOf(Scopes.Ingest)}",
                 ["OTEL_BSP_SCHEDULE_DELAY"] = "100",
 
-                // The exporter gets the spans of all tests of the process, and drops what is too much or too late.
+                // The exporter receives the spans of all tests in the process, and drops them on overflow or timeout.
                 ["OTEL_BSP_MAX_QUEUE_SIZE"] = "50000",
                 ["OTEL_EXPORTER_OTLP_TIMEOUT"] = "60000",
 
@@ -51,13 +51,13 @@ public sealed class OwnTelemetryTests(Backends backends) : IClassFixture<Backend
 
         Assert.Equal(["GET /v1/traces", "GET /v1/traces"], requests);
 
-        // Other tests of the process fill tables of spans by hand, in databases of their own.
+        // Other tests in the process insert spans directly, in their own databases.
         const string Statements = "select name from spans where attributes ->> 'db.namespace' = current_database()";
         Assert.NotEmpty(await ReadAsync(database, Statements));
         Assert.Empty(await ReadAsync(database, Statements + " and attributes::text like '%into ' || 'spans%'"));
     }
 
-    // Other hosts of the test process make spans too: address and port tell whose they are.
+    // Other hosts in the test process also create spans, so filter by address and port.
     private static Task<List<string>> RequestsAsync(TestDatabase database, Uri address) => ReadAsync(
         database,
         $"""

@@ -150,7 +150,7 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
         Assert.Contains("data-theme=\"dark\"", await browser.GetStringAsync("/login"), StringComparison.Ordinal);
     }
 
-    /// <summary>A browser that is signed in at a console.</summary>
+    /// <summary>Returns a client that is signed in to a console.</summary>
     internal static async Task<HttpClient> SignInAsync(Uri address, string key)
     {
         var browser = new HttpClient(new HttpClientHandler { CookieContainer = new CookieContainer() })
@@ -162,7 +162,7 @@ public sealed partial class PagesTests(ConsoleFixture console) : IClassFixture<C
         return browser;
     }
 
-    /// <summary>A page, once the service that it asks has answered within the seconds that it is given.</summary>
+    /// <summary>Reads a page, retrying until the service behind it responds within the page's timeout.</summary>
     internal static Task<string> ReadAsync(HttpClient browser, string path) => Eventually.ReadAsync(
         () => browser.GetStringAsync(path),
         page => !page.Contains("does not answer", StringComparison.Ordinal));

@@ -34,7 +34,7 @@ public sealed partial class PlanningDetailsTests(ConsoleFixture console, Backend
         Assert.Contains("Order Day Units wedding 2026-11-18 900", await ReadAsync(browser, "/planning/tea"));
         Assert.Matches("Assam 1 122 [A-Z]{3} 7.50 [A-Z]{3} 0", await ReadAsync(browser, "/planning"));
 
-        // 21 were expected in the first week, and 14 came.
+        // The forecast for the first week was 21 units, and 14 were sold.
         await shop.StockAsync("tea", 500);
         await shop.PassAsync(days: 7);
         await SellAsync(shop, "later", units: 14, day: 7);

@@ -12,7 +12,7 @@ using Xunit.Abstractions;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>A shop whose servers are lost goes on from its backup on others.</summary>
+/// <summary>Restores a shop from its backup on new servers after the old ones are lost.</summary>
 public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private const int Kill = 9;
@@ -44,10 +44,10 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         using var client = new SystemClient(_fresh);
         Assert.Equal("Kept", (await client.GetAsync("ingestion", "/v1/shop", default))!["name"]!.GetValue<string>());
 
-        // Whoever had read the log up to the backup goes on there.
+        // A reader that had read the log up to the backup resumes from there.
         await SendAsync(_fresh, "later", default);
 
-        // A transaction of any service on the server holds the end of the log back.
+        // An open transaction of any service on the server delays the visible end of the log.
         var page = await Eventually.ReadAsync(
             () => client.GetAsync("ingestion", $"/v1/log?after={manifest.LogPosition}", default),
             read => read!["caughtUp"]!.GetValue<bool>());
@@ -63,7 +63,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Contains("--replace", refused.Message, StringComparison.Ordinal);
         await WrongServersLeaveTheShopRunningAsync();
 
-        // So does a reader that had gone on after the backup.
+        // A reader whose cursor is past the backup resumes there too.
         var ahead = await client.GetAsync("ingestion", "/v1/log?after=5000000000-7", default);
         Assert.Contains("o-later-0", ahead!.ToJsonString(), StringComparison.Ordinal);
         await ReplacingLeavesNothingNewerAsync(manifest);
@@ -94,7 +94,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         using var selling = new CancellationTokenSource();
         var shop = SellAsync(selling.Token);
 
-        // Their queues fill: what lies there is in no consumer's tables when the backup is taken.
+        // Their queues fill up, so the backup is taken with messages that no consumer has stored.
         foreach (var service in new[] { "profiling", "forecasting" })
         {
             await _lost.Processes.StopAsync(service, Kill, TimeSpan.Zero, default);
@@ -118,7 +118,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         return manifest;
     }
 
-    // From the first report on, which comes before pg_dump starts.
+    // Holds from the first progress report, which comes before pg_dump starts.
     private static void AssertPartitionsAreHeld(string postgres)
     {
         using var connection = new NpgsqlConnection($"{postgres};Pooling=false;Database={EcomSystem.Database}");
@@ -128,7 +128,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
             """));
     }
 
-    // The server that is lost has counted further than the one that comes after it.
+    // Makes the transaction ids of the lost server higher than those of its replacement.
     private static async Task CountTransactionsAsync(string postgres)
     {
         await using var connection = new NpgsqlConnection(postgres + ";Pooling=false;Command Timeout=120");
@@ -146,7 +146,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
     {
         for (var batch = 0; !end.IsCancellationRequested; batch++)
         {
-            // Once there is enough to back up, a steady load will do.
+            // Once there is enough data to back up, a steady load is sufficient.
             if (Interlocked.Add(ref _sold, await SendAsync(_lost, $"batch-{batch}", default)) > 2_000)
             {
                 await Task.Delay(200, CancellationToken.None);
@@ -179,7 +179,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         };
     }
 
-    // Stops once the shop is switched over: starting it is the same as on new servers.
+    // Stops after the switch-over, because starting the shop is the same as on new servers.
     private async Task ReplacingLeavesNothingNewerAsync(BackupManifest manifest)
     {
         var system = new EcomSystem(_fresh);

@@ -18,7 +18,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>What a shop says is found again wherever it is needed, and gone when its customer is forgotten.</summary>
+/// <summary>
+/// Every field that a shop sends reaches each store that needs it, and is removed when its customer is erased.
+/// </summary>
 public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private const string SignedUp = "events_30d(\"Newsletter Signed Up\")";
@@ -33,7 +35,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
             "customer-erased"),
     ];
 
-    // It is no history, and nobody follows its trace.
+    // The events are not imported history, and the test does not follow their trace.
     private static readonly string[] _unstated = ["Backfill", "TraceParent"];
 
     private readonly Dictionary<string, ServiceHost> _hosts = [];
@@ -116,7 +118,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
                 + $"{RowsOf(found.Where, found.Place)} times {found.Place.Value}"),
     ];
 
-    // Each sender makes a row of its own, but of a product or customer there is one; two services export the customer.
+    // Each sender creates its own row, except for products and customers. Two services export the customer.
     private static int RowsOf(string where, Place place) => place.Path.Split('.')[0] switch
     {
         "ProductChanged" or "product" or "consent" => 1,
@@ -124,7 +126,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         _ => FieldSenders.Count,
     };
 
-    // Whoever adds a field to a message states it here too, or reads here that it is lost on the way.
+    // Fails if a new message field is not sent by this test or is lost on the way.
     private async Task CheckMessagesAsync()
     {
         var export = await Stations.ReadExportAsync();
@@ -162,11 +164,11 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
 
         SentField[] personal = [.. SentFields.All.Where(field => field.Stays is null)];
 
-        // Short values and "true" are in any table.
+        // Short values and "true" occur in every table.
         var traces = personal.SelectMany(field => new[] { field.Log.Value, field.History.Value })
             .Where(value => value.Length > 3 && value != "true").Append("ann").Append("b1");
 
-        // The id of a transaction may be any number, also one of the amounts.
+        // A transaction id can be any number, including one of the amounts.
         var trace = new Regex($@"(?<![\w.-]|""transaction_id"":""?)({string.Join('|', traces)})(?![\w-])");
         var emptied = new Regex(
             @"^(ingestion\.events|feature_store\.shop_events|fraud\.decisions|profiling\.(custom_events|customers)) ");

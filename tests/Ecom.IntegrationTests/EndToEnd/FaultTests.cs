@@ -45,7 +45,7 @@ public sealed class FaultTests(ITestOutputHelper output)
         }
     }
 
-    // Neither is a wrong answer.
+    // Neither must be reported as a wrong result.
     private static async Task SendWhatOnlyFraudCountsAsync(InstanceDirectory instance)
     {
         using var client = new SystemClient(instance);
@@ -110,7 +110,7 @@ public sealed class FaultTests(ITestOutputHelper output)
         }
     }
 
-    // Here all services run, and nowhere else.
+    // This is the only test in which all services run.
     private static async Task ReleasedRoutesAreThereAsync(InstanceDirectory instance)
     {
         using var client = new SystemClient(instance);

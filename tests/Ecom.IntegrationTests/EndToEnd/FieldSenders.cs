@@ -5,8 +5,10 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>Tells the same of one customer in each format: Segment's, CloudEvents and Google Analytics 4.</summary>
-/// <param name="client">Of ingestion.</param>
+/// <summary>
+/// Sends the same data about one customer in each format: Segment, CloudEvents and Google Analytics 4.
+/// </summary>
+/// <param name="client">A client of the ingestion service.</param>
 internal sealed class FieldSenders(HttpClient client)
 {
     public const int Count = 3;
@@ -45,7 +47,7 @@ internal sealed class FieldSenders(HttpClient client)
     private const string View = """{"product_id":"tea","price":444.47}""";
     private const string Quiz = """{"product_id":"tea","answer":"green"}""";
 
-    /// <summary>A browser signs up for the newsletter, and turns out to be the customer's.</summary>
+    /// <summary>Signs an anonymous browser up for the newsletter, then identifies it as the customer's.</summary>
     public Task SignUpAsync() => PostAsync("/v1/batch", "application/json", $$$"""
         {"batch":[
          {"type":"track","event":"Newsletter Signed Up","anonymousId":"b1","properties":{"list":"spring"}},

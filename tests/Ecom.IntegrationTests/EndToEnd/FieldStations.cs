@@ -8,8 +8,8 @@ using Npgsql;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>What log, history, training sets and export hold now, each as rows by their kind.</summary>
-/// <param name="hosts">The services by their schemas.</param>
+/// <summary>Reads the current rows of the log, history, training sets and export, grouped by kind.</summary>
+/// <param name="hosts">The services, keyed by schema.</param>
 internal sealed class FieldStations(IReadOnlyDictionary<string, ServiceHost> hosts)
 {
     public async Task<ILookup<string, JsonNode>> ReadLogAsync()
@@ -21,7 +21,7 @@ internal sealed class FieldStations(IReadOnlyDictionary<string, ServiceHost> hos
             ?? [($"{message["type"]}".Split('.')[^1], message["body"]!)]));
     }
 
-    /// <summary>The lines of orders and payments are kinds of their own: ProductBought0, ProductBought1.</summary>
+    /// <summary>Each line of an order or payment is its own kind: ProductBought0, ProductBought1.</summary>
     public async Task<ILookup<string, JsonNode>> ReadHistoryAsync()
     {
         var events = await QueryAsync<(string Kind, string Row)>("feature_store", """
@@ -52,7 +52,9 @@ internal sealed class FieldStations(IReadOnlyDictionary<string, ServiceHost> hos
         ]);
     }
 
-    /// <summary>The events that ingestion gives out, and the customer as it and profiling do.</summary>
+    /// <summary>
+    /// Returns the events that ingestion exports, and the customer as ingestion and profiling export it.
+    /// </summary>
     public async Task<ILookup<string, JsonNode>> ReadExportAsync()
     {
         var rows = new List<(string, JsonNode)>();
@@ -69,7 +71,7 @@ internal sealed class FieldStations(IReadOnlyDictionary<string, ServiceHost> hos
         return ByKind([.. rows, .. profiles.Select(export => ("customer", export["profile"]!))]);
     }
 
-    /// <summary>Each row of each table of each service, behind the table's name.</summary>
+    /// <summary>Returns every row of every service's tables, prefixed with the table name.</summary>
     public async Task<IReadOnlyList<string>> ReadAllTablesAsync()
     {
         var rows = new List<string>();

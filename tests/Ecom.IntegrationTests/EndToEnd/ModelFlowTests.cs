@@ -14,7 +14,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>A model through three services: orders, training, promotion, lists, answer, roll back.</summary>
+/// <summary>Follows a model through three services: orders, training, promotion, lists, serving and rollback.</summary>
 public sealed class ModelFlowTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-model-flow-").FullName;
@@ -55,7 +55,7 @@ public sealed class ModelFlowTests(Backends backends) : IClassFixture<Backends>,
         await TrainAsync(training, "item-knn");
         var answer = await AskAsync(recommendation, version: 2);
 
-        // Customers of a taste buy within twelve products; popularity could not tell the tastes apart.
+        // Each group of customers buys within twelve products, so popularity alone cannot separate the groups.
         var taste = answer["items"]!.AsArray().Count(item =>
             int.Parse(item!["productId"]!.GetValue<string>()[1..], null) < 12);
         Assert.True(taste >= 3, $"Only {taste} of 4 are of the customer's taste: {answer}");

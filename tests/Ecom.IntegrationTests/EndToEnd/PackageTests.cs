@@ -14,7 +14,7 @@ namespace Ecom.IntegrationTests.EndToEnd;
 [Trait("Length", "Long")]
 public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
 {
-    // So the shop's own folder .local is one of those that the next run removes if this one is killed.
+    // If this run is killed, the next run removes the shop's .local folder from here.
     private static readonly string _shop = Repository.OwnTestInstances;
     private static readonly string _instance = Path.Combine(_shop, ".local");
     private static readonly string _packages = Path.Combine(_shop, "packages");
@@ -89,7 +89,7 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         void Say(string step) => output.WriteLine($"{started.Elapsed.TotalSeconds,5:0.0} s: {step}");
     }
 
-    // With no further step, what has enough data is served, and the rest says what it lacks.
+    // Without further steps, features with enough data are served, and the others report what is missing.
     private static async Task ImportAsync(SystemClient client)
     {
         var said = await EcomAsync("import", await WriteOrdersAsync("o"), "--yes");

@@ -4,11 +4,10 @@ using Ecom.Cli.Infrastructure;
 namespace Ecom.IntegrationTests.EndToEnd;
 
 /// <summary>
-/// What a program that was written for the release would miss: routes, parameters, and properties that are gone, or
-/// that are demanded now.
+/// Finds breaking API changes: routes, parameters and properties that were removed or became required.
 /// </summary>
-/// <param name="released">A service's OpenAPI document of then.</param>
-/// <param name="now">The one of today.</param>
+/// <param name="released">The service's released OpenAPI document.</param>
+/// <param name="now">The current document.</param>
 internal sealed class ReleasedApi(JsonNode released, JsonNode now)
 {
     private static readonly string[] _alwaysRequired = File.ReadAllLines(Path.Combine(
@@ -17,7 +16,7 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
     private readonly HashSet<(string, string)> _compared = [];
     private readonly List<string> _breaks = [];
 
-    /// <summary>In words; empty if there is none.</summary>
+    /// <summary>Returns a description of each breaking change.</summary>
     public IReadOnlyList<string> FindBreaks()
     {
         foreach (var (path, methods) in released["paths"]!.AsObject())
@@ -109,7 +108,7 @@ internal sealed class ReleasedApi(JsonNode released, JsonNode now)
     private static IEnumerable<string> Names(JsonNode? names) =>
         (names?.AsArray() ?? []).Select(name => name!.GetValue<string>());
 
-    // A property that may be null is one of several schemas.
+    // A nullable property is a choice of several schemas.
     private static JsonNode Resolve(JsonNode document, JsonNode schema)
     {
         var choices = schema["oneOf"] ?? schema["anyOf"];

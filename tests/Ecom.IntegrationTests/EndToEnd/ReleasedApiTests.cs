@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>The comparison by which <see cref="FaultTests"/> judges the routes of the running system.</summary>
+/// <summary>
+/// Tests the comparison that <see cref="FaultTests"/> uses to validate the routes of the running system.
+/// </summary>
 public sealed class ReleasedApiTests
 {
     /// <summary>The commits that were released.</summary>

@@ -2,25 +2,25 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>Something that a shop says, and where each station has it.</summary>
-/// <param name="Name">What a sender calls it.</param>
+/// <summary>A field that a shop sends, and its location in each store.</summary>
+/// <param name="Name">The name that senders use.</param>
 /// <param name="Log">In ingestion's log.</param>
-/// <param name="History">In feature store's events, or profiling's customers.</param>
-/// <param name="Training">In what a trainer is given.</param>
+/// <param name="History">In the feature store's events, or profiling's customers.</param>
+/// <param name="Training">In the training data.</param>
 /// <param name="Export">In the export of its customer.</param>
-/// <param name="Stays">Why it outlasts the erasure of the customer; null if it goes.</param>
+/// <param name="Stays">The reason why it survives the erasure of the customer, or null if it is erased.</param>
 internal sealed record SentField(
     string Name, Place Log, Place History, Place Training, Place Export, string? Stays = null);
 
-/// <summary>A value that all rows of one kind have at a station, or why the station lacks it.</summary>
-/// <param name="Path">The kind of rows, then the way to the value: "OrderPlaced.lines.0.coupon".</param>
-/// <param name="Value">As text.</param>
+/// <summary>The value expected in all rows of one kind in a store, or the reason why the store omits it.</summary>
+/// <param name="Path">The kind of row, followed by the path to the value: "OrderPlaced.lines.0.coupon".</param>
+/// <param name="Value">The value as text.</param>
 /// <param name="WhyNot">The reason; null if the value is there.</param>
 internal sealed record Place(string Path, string Value, string? WhyNot = null)
 {
     public static Place Nowhere(string why) => new("", "", why);
 
-    /// <summary>What each row of the kind has there.</summary>
+    /// <summary>Returns the value at the path in each row of the kind.</summary>
     public string?[] ValuesIn(ILookup<string, JsonNode> rows)
     {
         var steps = Path.Split('.');

@@ -1,6 +1,8 @@
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>Where all that <see cref="FieldSenders"/> say must be found. A new field gets a row here.</summary>
+/// <summary>
+/// Lists where each field sent by <see cref="FieldSenders"/> must appear. Add a row for each new field.
+/// </summary>
 internal static class SentFields
 {
     private const string OfProduct = "It describes a product, not a customer.";
@@ -12,7 +14,7 @@ internal static class SentFields
         OfEvent("price of a view", new("Interaction.price.amount", "44447"), new("ProductViewed.amount", "44447"),
             Place.Nowhere("Recommenders learn who liked what, whatever it cost.")),
 
-        // History and training have the amounts of all units of a line.
+        // History and training store the total of a line, not the unit price.
         OfLine("price", 0, new("unitPrice.amount", "25117"), "amount", "amount", "50234"),
         OfLine("list_price", 0, new("listPrice.amount", "30319"), "list_amount", "listAmount", "60638"),
         OfLine("discount", 1, new("listPrice.amount", "43117"), "list_amount", "listAmount", "43117"),
@@ -54,14 +56,14 @@ internal static class SentFields
             Place.Nowhere("It is made of the history.")),
     ];
 
-    /// <summary>What a table keeps of an erased customer by design, without a word of whose it was.</summary>
+    /// <summary>Gets the values that tables retain by design after an erasure, with no link to the customer.</summary>
     public static IReadOnlyList<(string Table, string Value, string Why)> Nameless { get; } =
     [
         ("profiling.orders", "GIFT", "What was bought together is a fact of the shop."),
         ("ingestion.counters", "Quiz", "Events are counted by name."),
     ];
 
-    // The export has the customer's events as the log has them.
+    // The export contains the customer's events as they are in the log.
     private static SentField OfEvent(string name, Place log, Place history, Place training) =>
         new(name, log, history, training, Export: log);
 

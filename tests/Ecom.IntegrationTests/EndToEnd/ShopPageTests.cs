@@ -68,7 +68,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
 
         using (var asking = recommendation.CreateClient())
         {
-            // The catalogue comes by the bus.
+            // The catalogue arrives over the bus.
             await Eventually.BeTrueAsync(async () => (await asking.GetStringAsync(
                 $"/v1/recommendations?writeKey={Key}&count=5")).Contains("\"position\":5", StringComparison.Ordinal));
         }
@@ -82,7 +82,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             () => Task.FromResult(string.Join('\n', _reports)),
             reports => reports.Contains("bought ", StringComparison.Ordinal));
         Assert.StartsWith("shown ", reports);
-        // The page sends what it gathered a moment after it shows it.
+        // The page sends its batched events shortly after rendering.
         string[] wanted =
         [
             "PageViewed", "ProductViewed", "ProductAdded", "OrderPlaced",
@@ -126,7 +126,7 @@ public sealed class ShopPageTests(Backends backends) : IClassFixture<Backends>, 
             recommendations = AddressOf(recommendation),
             key = Key,
 
-            // A page that has given up shows nothing, and its visitor would wait for ever.
+            // A page that times out shows nothing, and the scripted visitor would wait forever.
             patience = 60_000,
         }));
         _pages.MapGet("/visitor.html", () => TypedResults.PhysicalFile(_visitor, "text/html"));

@@ -14,7 +14,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>One batch of a storefront through five services, each with its own database, on one broker.</summary>
+/// <summary>Follows one storefront batch through five services, each with its own database, on one broker.</summary>
 public sealed class WholeFlowTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private static readonly string[] _subscribers =
@@ -60,7 +60,7 @@ public sealed class WholeFlowTests(Backends backends) : IClassFixture<Backends>,
         var traceId = answer["traceId"]!.GetValue<string>();
         Assert.Equal(3, answer["accepted"]!.GetValue<int>());
 
-        // Nobody has a queue yet: everything waits in the outbox, and nothing of it is lost.
+        // No queue exists yet, so all messages wait in the outbox and none is lost.
         await ingestion.Log.WaitAsync("Publishing waits until queue");
         Assert.Equal(3, await OutboxRowsAsync(ingestion));
 

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>What history keeps of events.</summary>
+/// <summary>Tests how events are stored in history.</summary>
 public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
 {
     private static readonly DateTimeOffset _now = FeatureStoreFixture.Now;
@@ -128,7 +128,7 @@ public sealed class EventRowTests(FeatureStoreFixture fixture) : IClassFixture<F
         AtMs = _now.ToUnixTimeMilliseconds(),
     };
 
-    // Every property that can be set has a value of its own, also one that is added later.
+    // Gives every settable property a distinct value, including properties added later.
     private static ShopEvent Whole(int line)
     {
         var shopEvent = Bare(line);

@@ -7,10 +7,10 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>Two replicas of the feature store on servers of their own, with a clock that stands still.</summary>
+/// <summary>Runs two replicas of the feature store on their own servers, with a fixed clock.</summary>
 public sealed class FeatureStoreFixture : IAsyncLifetime
 {
-    /// <summary>What the services take for now: all events of these tests happened before.</summary>
+    /// <summary>The current time of the services. All events in these tests are earlier.</summary>
     public static readonly DateTimeOffset Now = new(2025, 6, 15, 12, 30, 0, TimeSpan.Zero);
 
     private readonly Backends _backends = new();
@@ -57,8 +57,8 @@ public sealed class FeatureStoreFixture : IAsyncLifetime
     }
 
     /// <summary>
-    /// Waits until no message is under way: one of the replicas has consumed each, and what it did is in Redis and in
-    /// history. Of a message a feature may be seen before its history is.
+    /// Waits until every message is consumed and written to both Redis and history. A feature can become visible before
+    /// the history of its message.
     /// </summary>
     public Task QuiesceAsync() => _messages.WaitAsync();
 

@@ -13,10 +13,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>
-/// What the feature store asks again and again, and what it reads for one event, costs the same however long its
-/// history is.
-/// </summary>
+/// <summary>The cost of the feature store's recurring and per-event queries does not grow with its history.</summary>
 public sealed class FeatureStorePlanTests(Backends backends)
     : PlanTests(backends, "feature_store", builder => builder.AddFeatureStore())
 {
@@ -121,7 +118,7 @@ public sealed class FeatureStorePlanTests(Backends backends)
     [Fact]
     public async Task A_rebuild_gets_each_message_once_and_whole()
     {
-        // Seven messages of 30 events over two months, behind all others; the fourth has none that is wanted.
+        // Seven messages of 30 events over two months, after all others. The fourth has no relevant event.
         await RunAsync($$"""
             insert into shop_events (id, line, message_id, kind, at, backfill)
             select gen_random_uuid(), 0, ('ffffffff-ffff-ffff-ffff-00000000000' || m)::uuid,

@@ -16,7 +16,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>The service over the real bus; every test has customers, products, cards of its own.</summary>
+/// <summary>Tests the service over the real bus. Each test uses its own customers, products and cards.</summary>
 public sealed class FeatureStoreTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
 {
     private static readonly DateTimeOffset _now = FeatureStoreFixture.Now;

@@ -13,7 +13,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>Months of history beyond their age go, younger ones stay, and the store goes on.</summary>
+/// <summary>
+/// Months of history past the retention period are dropped, newer ones stay, and the store keeps working.
+/// </summary>
 public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly DateTimeOffset _now = new(2026, 6, 15, 12, 0, 0, TimeSpan.Zero);
@@ -26,7 +28,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
 
         await PruneAsync(store);
 
-        // The month of the four hundredth day stays whole.
+        // The month that contains day 400 is retained in full.
         Assert.Equal([_now.AddDays(-400), _now.AddDays(-300), _now], await TimesAsync(store));
     }
 
@@ -63,7 +65,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
 
         await RecordsAsync();
 
-        // As another replica: it dropped the month, and this one finds out within a minute.
+        // Another replica drops the month, and this one notices within a minute.
         await PruneElsewhereAsync(store);
         clock.Now = _now.AddMinutes(2);
         await RecordsAsync();
@@ -87,7 +89,7 @@ public sealed class HistoryRetentionTests(Backends backends) : IClassFixture<Bac
 
     private async Task<ServiceHost> StartAsync(TimeProvider clock, params (string Key, string Value)[] more)
     {
-        // The tests prune without the lease, so the service must not: two cannot detach a month at once.
+        // The tests prune without the lease, so the service must not prune: a month cannot be detached concurrently.
         var database = await backends.CreateFilledDatabaseAsync(
             "feature_store", "insert into leases (name, owner, expires_at) values ('retention', 'test', 'infinity')");
         var configuration = new Dictionary<string, string?>

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>What a rebuild or a repair writes to Redis takes few round trips and holds up no read.</summary>
+/// <summary>The Redis writes of a rebuild or repair need few round trips and do not block reads.</summary>
 public sealed class LargeWriteTests(Backends backends) : IClassFixture<Backends>
 {
     private const int Customers = 300;

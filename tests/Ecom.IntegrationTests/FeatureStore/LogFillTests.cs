@@ -15,7 +15,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>A feature store that came late: the bus brings it nothing, ingestion's log everything.</summary>
+/// <summary>A feature store that is deployed late gets its events from ingestion's log instead of the bus.</summary>
 public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -47,7 +47,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
         await FillAsync(client);
         await RebuiltAsync(client);
         var first = await client.GetFromJsonAsync<JsonElement>("/v1/features/customer/late");
-        // Nothing is made again before it was seen to be degraded.
+        // Pause the rebuild until the test has seen the degraded state.
         var paused = await PausedJob.BeginAsync(store, "rebuild");
         await FillAsync(client);
         await Eventually.ReadAsync(
@@ -85,7 +85,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
                 ["ConnectionStrings:RabbitMq"] = broker,
             });
 
-        // Nobody subscribes yet: the bus forgets these.
+        // There is no subscriber yet, so the bus drops these.
         await SendViewsAsync(ingestion, 0, 30);
         await Eventually.ReadAsync(
             () => IngestionFixture.GetAsync(ingestion, "/v1/summary", Scopes.Ops),
@@ -112,7 +112,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
         Assert.True(
             (await client.GetFromJsonAsync<JsonElement[]>("/v1/log-fills"))![0].GetProperty("done").GetBoolean());
 
-        // A rebuild that was interrupted before the fill, almost at its end, begins again.
+        // A rebuild that was interrupted near its end before the backfill starts over.
         await using var connection = new NpgsqlConnection(database.ConnectionString);
         var next = await connection.QuerySingleAsync<int>("""
             insert into generations (generation, state, definitions, epoch, done, reached)
@@ -143,7 +143,7 @@ public sealed class LogFillTests(Backends backends) : IClassFixture<Backends>
         }
     }
 
-    // What weeks do: the inbox is pruned, and so are the ids of applied messages in Redis.
+    // Simulates the passing of weeks: prunes the inbox and the applied message ids in Redis.
     private static async Task ForgetMessagesAsync(TestDatabase database, string redis)
     {
         await using var connection = new NpgsqlConnection(database.ConnectionString);

@@ -25,7 +25,7 @@ public sealed class OldEventTests(FeatureStoreFixture fixture) : IClassFixture<F
         var session = new EntityKey(EntityKind.Session, "s-old");
         Assert.Null((await online.Active.ReadStoredAsync(session, default)).NewestAt);
 
-        // Generation 98 has all of the view, and 99 nothing.
+        // Generation 98 contains the view, and generation 99 is empty.
         await online.InGeneration(98).ApplyAsync(online.Set.Fold(Guid.NewGuid(), ShopEvents.From(viewed)), default);
         var primaries = await fixture.First.Services.GetRequiredService<RedisEpoch>().FindServersAsync();
         var (compared, differing) = await online.CompareAsync(primaries, 98, 99, limit: 100, default);

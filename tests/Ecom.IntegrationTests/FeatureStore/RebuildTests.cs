@@ -29,7 +29,7 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
         await EqualsExpectedAsync(old);
         Assert.Null(HealthNotes.Parse(await client.GetStringAsync("/health/ready")).Rebuild);
 
-        // Either replica may have the job, and none ends it before it was seen to be building.
+        // Either replica may run the job, so pause both until the test has seen the building state.
         await PausedJob.BeginAsync(fixture.Second, "rebuild");
         var paused = await PausedJob.BeginAsync(fixture.First, "rebuild");
         await client.PostAsync("/v1/generations", null);
@@ -79,7 +79,7 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
         await fixture.QuiesceAsync();
         var before = await client.GetFromJsonAsync<JsonElement>("/v1/consistency/session");
 
-        // An event that Redis counted and history never saw.
+        // An event that is counted in Redis but missing from history.
         var stray = ShopEvents.From(ShopMessages.Viewed(_now.AddHours(-1), null, "p", "a", session: "s-drifting"));
         await online.ApplyAsync(
             [.. online.Set.Fold(Guid.NewGuid(), stray).Where(delta => delta.Entity == session)], default);
@@ -121,8 +121,8 @@ public sealed class RebuildTests(FeatureStoreFixture fixture) : IClassFixture<Fe
         }
     }
 
-    // The keys of a generation are deleted a few seconds after the next one serves: both are held against what the
-    // messages add up to.
+    // A generation's keys are deleted seconds after the next one becomes active, so compare each with the state
+    // computed from the messages.
     private async Task EqualsExpectedAsync(RedisFeatureStore generation)
     {
         Assert.Equal(10, _expected.Count);

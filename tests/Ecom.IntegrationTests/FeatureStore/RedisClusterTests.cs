@@ -8,8 +8,8 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>One primary of a Redis Cluster dies or forgets: values come back, bit for bit.</summary>
-/// <remarks>Several faults follow each other in one test, because a cluster takes seconds to form.</remarks>
+/// <summary>When one primary of a Redis Cluster crashes or loses data, the values are restored exactly.</summary>
+/// <remarks>One test covers several failures, because a cluster takes seconds to form.</remarks>
 public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(backends)
 {
     // The smallest hash tags of the three primaries.
@@ -28,7 +28,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
         await PublishAsync(20);
         await RecordedAsync();
 
-        // The others are further than the one that comes back.
+        // The other primaries have later positions than the restarted one.
         await PositionsAsync();
         await PositionsAsync();
         var underWay = PublishAsync(40);
@@ -48,7 +48,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
         Assert.Equal(1, await EqualsExpectedAsync());
         Assert.Equal(0u, await ErrorsAsync());
 
-        // The client still knows the dead primary: neither comparing nor deleting may wait for it.
+        // The client still lists the dead primary. Neither comparing nor deleting may wait for it.
         var generations = Store.Services.GetRequiredService<Generations>();
         await generations.BeginAsync(Active.Definitions, await EpochAsync(), verify: 100, default);
         await Eventually.ReadAsync(() => generations.ListAsync(default), all => all[^1].State == "dropped");
@@ -85,7 +85,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
         await PositionsAsync();
         await PositionsAsync();
 
-        // As a crash of the new owner leaves it: the keys are in neither place, and every position is there.
+        // Simulates a crash of the new owner: the keys are on neither node, and all positions are intact.
         const string Key = "feature-store:g1:{customer:c0}";
         await using var redis = await ConnectAsync();
         var slot = redis.HashSlot(Key);
@@ -109,7 +109,7 @@ public sealed class RedisClusterTests(Backends backends) : RedisLossFixture(back
 
     private Task<string?> EpochAsync() => Eventually.ReadAsync(Epochs.TryReadAsync, epoch => epoch is not null);
 
-    // Returns when every primary is given a further one.
+    // Waits until every primary has a newer position.
     private async Task PositionsAsync()
     {
         var last = await ScalarAsync("select last_value from positions");

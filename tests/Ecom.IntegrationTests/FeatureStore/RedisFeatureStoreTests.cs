@@ -61,7 +61,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         var messages = Enumerable.Range(0, 150)
             .Select(_ => Received(random, [.. Enumerable.Range(0, random.Next(1, 20)).Select(_ => Event(random))]))
             .ToArray();
-        // A, B, A and every other disorder: each message comes up to three times, anywhere.
+        // Each message is delivered up to three times, in any order.
         var deliveries = messages.Concat(messages).Concat(messages.Where(_ => random.Next(2) == 0)).ToArray();
         random.Shuffle(deliveries);
 
@@ -92,7 +92,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     public async Task Messages_that_come_again_between_others_count_once()
     {
         var random = new Random(1);
-        // Each order touches a customer and a device.
+        // Each order updates a customer and a device.
         var first = Message(random, [Order(1)]);
         var second = Message(random, [Order(2)]);
 
@@ -106,7 +106,7 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
     [Fact]
     public async Task Deltas_of_two_parts_of_the_definitions_stay_apart_when_applied_together()
     {
-        // "spend" has another position in the part than in the whole, where it would be taken for "orders".
+        // "spend" has a different index in the subset than in the full set, where that index means "orders".
         var spend = new FeatureSet([Definition(EntityKind.Customer, "spend", Aggregation.Sum, EventField.Amount)]);
         var orders = new FeatureSet([Definition(EntityKind.Customer, "orders", Aggregation.Count, null)]);
 
@@ -175,8 +175,8 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         await store.ApplyAsync(second, default);
         Assert.Equal(0, await store.ApplyAsync(first, default));
 
-        // The set is pruned when expiry is renewed, once a day: the first id goes with the third message, and would
-        // count again. Redis has a clock of its own.
+        // The set is pruned once a day, when its expiry is renewed. The third message prunes the first id, which would
+        // then count again. Redis uses its own clock.
         clock.Now = _start.AddDays(8);
         await _redis.GetDatabase().KeyExpireAsync(
             store.KeyOf(new EntityKey(EntityKind.Customer, "c1")), TimeSpan.FromDays(364));
@@ -295,12 +295,12 @@ public sealed class RedisFeatureStoreTests(Backends backends) : IClassFixture<Ba
         var fields = await _redis.GetDatabase().HashKeysAsync(_store.KeyOf(new EntityKey(EntityKind.Customer, "c1")));
         var graded = fields.Count(field => field.ToString().StartsWith("customer_graded", StringComparison.Ordinal));
 
-        // 1,000 members, 63 days and 72 hours of some eight fields, and as much again before it is pruned; not 3,000
-        // minutes of each.
+        // 1,000 members, 63 days and 72 hours of about eight fields, doubled before pruning, instead of 3,000 minutes
+        // of each.
         Assert.InRange(fields.Length - graded, 1_000, 8_000);
 
-        // Of two graded definitions 49 hours, 38 days and three months, and 193 hours, and not yet all of the older
-        // ones: they were 3,065.
+        // Two graded definitions store 49 hours, 38 days and three months, and 193 hours, plus some older fields.
+        // Without pruning there would be 3,065.
         Assert.InRange(graded, 283, 2_900);
         var state = await _store.ReadStoredAsync(new EntityKey(EntityKind.Customer, "c1"), default);
         Assert.Equal(FeatureSet.MemberCap, Value(state, "customer_products_365d"));

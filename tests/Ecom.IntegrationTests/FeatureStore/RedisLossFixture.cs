@@ -21,7 +21,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>The feature store on a Redis of its own, a stream of events, and the states that must come of it.</summary>
+/// <summary>Runs the feature store on its own Redis, publishes events and tracks the expected states.</summary>
 public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private readonly Dictionary<EntityKey, EntityState> _expected = [];
@@ -72,7 +72,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
         Client = Store.CreateClient(Scopes.Admin);
     }
 
-    // On a busy machine too a server that answers late is not one that is gone.
+    // On a busy machine, a slow server must not be treated as unavailable.
     protected Task<ConnectionMultiplexer> ConnectAsync() =>
         ConnectionMultiplexer.ConnectAsync(_redis + ",allowAdmin=true,asyncTimeout=60000");
 
@@ -93,7 +93,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
                 _expected[delta.Entity].Apply(delta);
             }
 
-            // Every message comes twice.
+            // Every message is delivered twice.
             await bus.Publish(message, publish => publish.MessageId = id);
             await bus.Publish(message, publish => publish.MessageId = id);
         }
@@ -116,13 +116,13 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
             && (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("degraded").GetBoolean();
     }
 
-    // A loss that was not noticed yet is not over.
+    // The store has not recovered if it has not yet detected the loss.
     protected async Task<bool> IsWholeAsync() =>
         await Store.Services.GetRequiredService<RedisEpoch>().TryReadAsync() is { } epoch
         && Active.Epoch == epoch
         && !await IsDegradedAsync();
 
-    /// <returns>The generation that serves.</returns>
+    /// <returns>The active generation.</returns>
     protected async Task<int> EqualsExpectedAsync()
     {
         await RecordedAsync();
@@ -138,14 +138,14 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
         return active.Generation;
     }
 
-    // By a connection of the test: the service's does not wait longer than a second.
+    // Uses the test's own connection, because the service's connection times out after one second.
     protected RedisFeatureStore StatesIn(IConnectionMultiplexer redis) =>
         new(redis.GetDatabase(), ShopFeatures.Set, "feature-store", Active.Number, TimeProvider.System);
 
     protected async Task<uint> ErrorsAsync() => (await Store.Services.GetRequiredService<Broker>()
         .ReadQueueAsync("feature-store-interactions-recorded_error", default))?.Messages ?? 0;
 
-    // A service whose Redis does not answer within its second begins without an epoch, and replaces generation 1.
+    // If Redis does not respond within one second, the service starts without an epoch and replaces generation 1.
     private async Task MakeFirstGenerationAsync()
     {
         await using var redis = await ConnectAsync();

@@ -18,7 +18,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>Redis dies or forgets in the middle of a stream: values come back, bit for bit, and nobody helps.</summary>
+/// <summary>
+/// When Redis crashes or loses data while events arrive, the values are restored exactly and automatically.
+/// </summary>
 public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backends)
 {
     private OwnRedis _redis = null!;
@@ -73,7 +75,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         await PublishAsync(10);
         await RecordedAsync();
 
-        // As a newer replica began it a minute ago.
+        // Simulates a rebuild that a newer replica started a minute ago.
         await ScalarAsync("""
             insert into generations (generation, state, definitions, epoch, changed_at)
             select 2, 'building', 'newer', epoch, now() - interval '1 minute' from generations
@@ -91,7 +93,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         await RecordedAsync();
         Assert.False(await IsDegradedAsync());
 
-        // Nothing is made again before it was seen to be degraded.
+        // Pause the rebuild until the test has seen the degraded state.
         var paused = await PausedJob.BeginAsync(Store, "rebuild");
         await using (var admin = await ConnectAsync())
         {
@@ -112,7 +114,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         await PublishAsync(40);
         await PositionAsync();
 
-        // The repair may follow the notice of the loss within milliseconds: it waits until that was seen.
+        // The repair can follow the detection within milliseconds, so pause it until the test has seen the loss.
         var paused = await PausedJob.BeginAsync(Store, "rebuild");
         await _redis.KillAsync();
         Store.Log.Clear();
@@ -198,7 +200,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
             files[last] = files[last][..left];
             var generation = Active.Number;
 
-            // A position ends with its epoch. The file may reach back to earlier ones.
+            // A position ends with its epoch. The file may also contain earlier epochs.
             var position = Encoding.UTF8.GetBytes($" {Active.Epoch}\r\n");
             var hasPosition = files[last].AsSpan(0, Math.Max(0, left - 200)).IndexOf(position) >= 0;
             _redis.ReplaceFiles(files);
@@ -275,7 +277,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         await PublishAsync(40);
         await RecordedAsync();
 
-        // The generation that is building holds the last messages, and loses them.
+        // The generation being built contains the latest messages and loses them.
         await _redis.StopAsync();
         _redis.DeleteFiles();
         await _redis.StartAsync();
@@ -317,7 +319,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
         return _redis.Configuration;
     }
 
-    // Null if Redis did not answer in time.
+    // Returns null if Redis timed out.
     private async Task<double?> ViewsAsync()
     {
         using var answer = await Client.GetAsync("/v1/features/customer/late?names=customer_views_30d");
@@ -327,7 +329,7 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
             : null;
     }
 
-    // Returns when Redis is given a further one: all that was recorded before this was called may lie below it.
+    // Waits until Redis has a newer position, which can cover everything recorded before the call.
     private async Task PositionAsync()
     {
         var last = await ScalarAsync("select last_value from positions");

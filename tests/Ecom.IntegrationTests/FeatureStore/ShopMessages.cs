@@ -6,7 +6,7 @@ using Ecom.Contracts.Payments;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>Contract messages for tests; each call gives new event ids.</summary>
+/// <summary>Creates contract messages for tests, with new event ids on each call.</summary>
 internal static class ShopMessages
 {
     public static Money Pounds(long pence) =>

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>Compares states of the feature store, which does not write what no read can reach any more.</summary>
+/// <summary>Compares feature store states, allowing for the store omitting data that is outside every window.</summary>
 internal static class StoredStates
 {
     public static void AssertEqual(EntityState expected, EntityState stored)
@@ -12,7 +12,7 @@ internal static class StoredStates
         Assert.Equal(FieldsFrom(expected, now), FieldsFrom(stored, now));
     }
 
-    /// <summary>The fields that are kept at an instant, and the time of the newest event.</summary>
+    /// <summary>Returns the fields that are retained at an instant, and the time of the newest event.</summary>
     public static IReadOnlyDictionary<string, string> FieldsFrom(EntityState state, DateTimeOffset now)
     {
         var aged = new EntityState(state.Set, state.Kind);

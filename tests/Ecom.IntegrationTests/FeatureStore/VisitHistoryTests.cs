@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.FeatureStore;
 
-/// <summary>What training learns of visits is what was known at the time.</summary>
+/// <summary>Training data about visits contains only what was known at the time.</summary>
 public sealed class VisitHistoryTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
 {
     [Fact]

@@ -32,14 +32,14 @@ public sealed class AccuracyTests(Backends backends) : IClassFixture<Backends>
         await shop.PassAsync(days: 1);
         await shop.ForecastAllAsync();
 
-        // 280 came in four weeks. 252 were expected of them each time but in the last week, when it was 140.
+        // 280 units sold in four weeks. Every forecast was 252, except for 140 in the last week.
         var fall = Assert.Single(await shop.ReadAsync<List<Fall>>("/v1/accuracy/falls"));
         Assert.Equal((falls[0].FoundOn, 0.5, 0.9), (fall.FoundOn, fall.Accuracy, fall.Expected));
         await Eventually.BeTrueAsync(() => Task.FromResult(sent.Count > 0));
         Assert.Equal(("demand", 0.5, 0.9), (sent.Single().Model, sent[0].Value, sent[0].Expected));
     }
 
-    // One forecast a day, all compared already.
+    // Stores one forecast per day, each already evaluated.
     private static async Task RecordAsync(RunningForecasting shop)
     {
         const string Sql = """

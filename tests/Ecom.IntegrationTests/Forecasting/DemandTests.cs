@@ -6,7 +6,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>What counts as demand, on which days.</summary>
+/// <summary>Tests which orders count as demand, and on which days.</summary>
 public sealed class DemandTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private RunningForecasting? _running;

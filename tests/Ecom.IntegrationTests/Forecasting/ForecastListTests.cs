@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>The lists of forecasts and of demand: as files, and of a category.</summary>
+/// <summary>Tests the forecast and demand lists, as files and by category.</summary>
 public sealed class ForecastListTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]

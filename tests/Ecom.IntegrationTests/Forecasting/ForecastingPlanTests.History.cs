@@ -10,10 +10,11 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Plans and records of past years, and what has to read the whole catalogue.</summary>
+/// <summary>Tests the queries on past years' plans and records, and those that read the entire catalogue.</summary>
 public sealed partial class ForecastingPlanTests
 {
-    // Twenty products are left, with the history of all. The shop never reported a delivery; p2 is bought once.
+    // Twenty products remain, with the history of all. The shop never reported a delivery, and p2 is a one-time
+    // purchase.
     private const string FewProducts = """
         set local session_replication_role = replica;
         delete from products where substr(product_id, 2)::int > 20;
@@ -106,7 +107,7 @@ public sealed partial class ForecastingPlanTests
         await RunAsync("insert into suppliers values ('new', 'New', null, null, null, null, now(), 'test')");
         await SettleAsync();
 
-        // A change that commits only after a revision is not lost.
+        // A change that commits after a revision is not lost.
         await using (var connection = await Database.OpenConnectionAsync())
         {
             await using var transaction = await connection.BeginTransactionAsync();
@@ -126,7 +127,7 @@ public sealed partial class ForecastingPlanTests
         async Task<IEnumerable<ReorderProposal>> OpenAsync() =>
             (await store.ReadAsync("open", null, 0, Page, default)).Where(proposal => proposal.ProductId == "p1");
 
-        // It revises, once more if that changed a proposal, and then only asks whether there are changes.
+        // Revises the proposals, repeats if one changed, and afterwards only polls for changes.
         async Task SettleAsync()
         {
             Assert.Contains(await Plans.RowsOfAsync(() => job.LookAsync(default)), node => node.Node == "ModifyTable");

@@ -11,7 +11,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>
-/// What forecasting reads by pages, or again and again, costs what it gives, however much was sold and ordered.
+/// The cost of forecasting's paged and recurring queries depends on the result, not on the number of sales and orders.
 /// </summary>
 public sealed partial class ForecastingPlanTests(Backends backends)
     : PlanTests(backends, "forecasting", builder => builder.AddForecasting())

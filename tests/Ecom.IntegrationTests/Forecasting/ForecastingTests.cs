@@ -22,7 +22,7 @@ public sealed class ForecastingTests(Backends backends) : IClassFixture<Backends
     {
         await Shop.SellAsync("tea", days: 70, unitsOn: day => day.DayOfWeek == DayOfWeek.Saturday ? 20 : 5);
 
-        // Six days of 5 and one of 20, four times: a forecast made of some of the orders is another one.
+        // Four weeks of six days of 5 and one of 20. A forecast from only some of the orders would differ.
         var forecast = await Shop.ForecastAsync("tea", f => f.Next28Days > 199);
 
         Assert.Equal(new DateOnly(2026, 11, 20), forecast.Origin);

@@ -6,7 +6,9 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Forecasts and corrections are judged on the days that were forecast. Ten a day are expected.</summary>
+/// <summary>
+/// Forecasts and corrections are evaluated on the days that were forecast. The forecast is ten units a day.
+/// </summary>
 public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -17,21 +19,21 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
         await shop.SellAsync("tea", days: 56, _ => 10);
         await shop.ForecastAsync("tea", f => f.HistoryDays == 56);
 
-        // All sales at once: the first one of a new day would start a run of its own.
+        // Store all sales together, because the first sale of a new day would start a run.
         await SellAsync(shop, (1, 20), (7, 30), (8, 35), (15, 60), (21, 80), (22, 9));
         await shop.PassAsync(days: 8);
         await shop.ForecastAllAsync();
         var first = Assert.Single(await ReadWeeksAsync(shop, 1));
         Assert.Equal(new Week("1", 1, 50, 70, 0.4, 0.4, 0.4), first.Round());
 
-        // Out of stock in the second week only, which leaves it out; the three days after the third are no week.
+        // Only the second week is out of stock, so it is excluded. The three days after the third are not a full week.
         await shop.StockAsync("tea", 0);
         await shop.PassAsync(days: 1);
         await shop.StockAsync("tea", 500);
         await shop.PassAsync(days: 19);
         await shop.ForecastAllAsync();
 
-        // The second forecast's own first week was without stock too; its second holds days 16 to 22.
+        // The second forecast's first week was also out of stock. Its second week covers days 16 to 22.
         var weeks = await ReadWeeksAsync(shop, 3);
         Assert.Equal([("1", 50), ("2", 89), ("3", 140)], weeks.Select(week => (week.Group, week.Sold)));
         Assert.Equal(new Week("3", 1, 140, 70, 0.5, 0.5, -0.5), weeks[2].Round());

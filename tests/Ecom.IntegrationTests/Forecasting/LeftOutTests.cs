@@ -6,7 +6,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>A forecast says what it does not count with.</summary>
+/// <summary>A forecast reports what it excludes.</summary>
 public sealed class LeftOutTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]

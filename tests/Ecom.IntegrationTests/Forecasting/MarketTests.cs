@@ -28,7 +28,7 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
     [Fact]
     public async Task The_market_is_forecast_by_its_past()
     {
-        // One month dear, one month cheap; the other shop always asks a pound more.
+        // Expensive and cheap months alternate. The other shop always charges a pound more.
         var sheet = new StringBuilder("productId;competitor;day;price\n");
         for (var week = 1; week <= 60; week++)
         {
@@ -57,7 +57,7 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
         Assert.All(weeks, week => Assert.InRange(week.GetProperty("expected").GetInt64(), 800, 1100));
         Assert.True(weeks[3].GetProperty("low80").GetInt64() < weeks[3].GetProperty("high80").GetInt64());
 
-        // By message, in any order: of one day the last observation counts.
+        // Messages may arrive in any order. The last observation of a day counts.
         await SeeAsync(Seen(700, hour: 9), 700);
         await SeeAsync(Seen(1200, hour: 12), 1200);
         await Shop.PublishAsync(Seen(700, hour: 10));

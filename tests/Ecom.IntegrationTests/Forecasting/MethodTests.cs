@@ -6,7 +6,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>A planner compares methods and fixes one, with the typed client.</summary>
+/// <summary>A planner compares methods and pins one, using the typed client.</summary>
 public sealed class MethodTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private RunningForecasting _shop = null!;

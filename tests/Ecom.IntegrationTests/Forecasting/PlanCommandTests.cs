@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary><c>./ecom plan</c> as a process, in a checkout of its own whose system is forecasting alone.</summary>
+/// <summary>Runs <c>./ecom plan</c> as a process, in a separate checkout where only forecasting runs.</summary>
 public sealed class PlanCommandTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private const string Command = "ecom-cli";
@@ -23,7 +23,7 @@ public sealed class PlanCommandTests(Backends backends) : IClassFixture<Backends
     {
         _running = await RunningForecasting.StartAsync(backends);
 
-        // The command looks for its checkout from its own file upwards, so that file cannot be a link.
+        // The command searches for its checkout upwards from its own file, so that file cannot be a link.
         foreach (var file in new DirectoryInfo(AppContext.BaseDirectory).EnumerateFileSystemInfos())
         {
             var place = Path.Combine(_checkout, file.Name);

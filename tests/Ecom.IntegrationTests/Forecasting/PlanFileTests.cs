@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Plans that come as sheets, again and again, with a wrong line here and there.</summary>
+/// <summary>Tests plans that are uploaded as sheets, repeatedly and with some invalid lines.</summary>
 public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private RunningForecasting? _running;
@@ -61,7 +61,7 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
         Assert.Equal(0.2, sent["advent"].Discount);
         Assert.Equal(["pen", "tea"], sent["café"].Products!);
 
-        // Each takes days that the other one leaves.
+        // Each promotion moves to days that the other one frees.
         await PutAsync("promotions", """
             id,discount,firstDay,lastDay,category
             café,0.1,2026-12-05,2026-12-06,Drinks
@@ -82,7 +82,7 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
         await PutAsync("corrections", Correction("2,5"), taken: 1);
         Assert.Equal(2.5, Assert.Single(await Shop.ReadAsync<List<PlanEntry>>("/v1/corrections")).Factor);
 
-        // What is over stays, and may stay in the sheet.
+        // Past corrections are retained and may remain in the sheet.
         Shop.Clock.Now = Shop.Clock.Now.AddDays(30);
         await PutAsync("corrections", Correction("2,5"), taken: 1);
         var late = await PutAsync("corrections", Correction("3"), taken: 0);
@@ -109,7 +109,7 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
             tea.GetProperty("packSize").GetInt32(), tea.GetProperty("serviceLevel").GetDouble(),
             tea.GetProperty("unitCost").GetInt32()));
 
-        // Policies too; what a sheet has no column for stays.
+        // Policies can be uploaded too. Values without a column are unchanged.
         await PutAsync("supply", "productId;policy;orderQuantity\nmint;fixed_quantity;24\n"u8.ToArray(), taken: 1);
         await PutAsync("supply", "productId;packSize;unitCost\nmint;6;\ntea;12;\n"u8.ToArray(), taken: 2);
         var mint = await Shop.ReadAsync<JsonElement>("/v1/products/mint/supply");

@@ -59,7 +59,7 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
             () => planning.PlacePurchaseOrderAsync(new NewSupplierOrder("tea", 40)));
         Assert.Equal((0, 1), (lost.Status, await shop.CountAsync("purchase_orders")));
 
-        // What can be repeated is.
+        // Idempotent requests are retried.
         line.LosesNext = true;
         Assert.Equal(6, (await planning.SetSupplierAsync(Supplier, new SupplierTerms { PackSize = 6 })).PackSize);
     }
@@ -132,7 +132,7 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
         await shop.ForecastAllAsync();
     }
 
-    // The service gets every request, and an answer is lost on its way back.
+    // Forwards every request to the service and can drop a response.
     private sealed class LossyLine : DelegatingHandler
     {
         public bool LosesNext { get; set; }

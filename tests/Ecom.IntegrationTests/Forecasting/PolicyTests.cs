@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Each product is replenished as suits it.</summary>
+/// <summary>Each product is replenished according to its own policy.</summary>
 public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private const string Path = "/v1/products/tea/supply";
@@ -37,7 +37,7 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
         Assert.Single(await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 36)));
         Assert.Equal(36, await PlanAsync());
 
-        // An order of 15, which is five days, costs as little as it can: 15 to place it, and 0.41 a day to keep a unit.
+        // The economic order quantity is 15 units (five days): 15 to place an order and 0.41 a day to hold a unit.
         await TellAsync("""{"orderCost":15,"unitCost":600}""");
         Assert.Single(await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 34)));
     }
@@ -49,7 +49,7 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
 
         await TellAsync("""{"policy":"once","lastDay":"2026-12-10"}""");
 
-        // Of 60 units in 20 days, 21 are gone before an order comes.
+        // Of 60 units in 20 days, 21 fall before an order can arrive.
         var proposals = await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 39));
         Assert.Equal(39, await PlanAsync());
         Assert.Equal(
@@ -69,7 +69,7 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
 
         await Shop.PublishAsync(Until(new DateTimeOffset(2026, 12, 1, 0, 0, 0, TimeSpan.Zero)));
 
-        // Of 30 units in ten days, 21 are gone before an order comes.
+        // Of 30 units in ten days, 21 fall before an order can arrive.
         var proposal = Assert.Single(await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 9)));
         Assert.Equal(
             "5 in stock; 30 expected to sell until 30 November, the last day of sale. 16 of them would sell before an "
@@ -129,7 +129,7 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
         Assert.Equal(15, changed.GetProperty("order").GetInt32() - today.GetProperty("order").GetInt32(), 1.0);
     }
 
-    // What what-if says has to be ordered as things are.
+    // Returns the order quantity that what-if computes for the current terms.
     private async Task<int> PlanAsync()
     {
         using var answer = await Shop.Service.CreateClient("read").PostAsJsonAsync(

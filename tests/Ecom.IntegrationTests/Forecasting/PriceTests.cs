@@ -32,7 +32,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
 
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == _unitsOf.Count * Days);
 
-        // List prices that arrive after the orders, and after a first forecast, count for them too.
+        // List prices that arrive after the orders and the first forecast still apply to those orders.
         await Shop.ForecastAllAsync();
         foreach (var product in _unitsOf.Keys)
         {
@@ -52,7 +52,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
 
     private static IEnumerable<OrderPlaced> SoldOn(int daysBack)
     {
-        // A week of each four was a promotion for tea.
+        // Tea was on promotion one week in four.
         var isSale = daysBack % 28 is >= 14 and < 21;
         foreach (var (product, units) in _unitsOf)
         {
@@ -89,7 +89,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
         var (today, changed) = (answer.GetProperty("today"), answer.GetProperty("changed"));
         Assert.Equal(2, Units(changed) / Units(today), 0.3);
 
-        // Half as much revenue again, less the 100 of 700 units that are lost before an order can come.
+        // Revenue rises by half, minus the 100 of 700 units that are lost before an order can arrive.
         Assert.Equal(1.3, changed.GetProperty("revenue").GetDouble() / today.GetProperty("revenue").GetDouble(), 0.15);
         Assert.True(changed.GetProperty("order").GetInt32() > today.GetProperty("order").GetInt32());
 
@@ -129,7 +129,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
             await Shop.Service.CreateClient("read").GetStringAsync("/v1/products/tea/plot"),
             StringComparison.Ordinal);
 
-        // Another price from tomorrow on takes the place of the planned one.
+        // A different price from tomorrow replaces the planned one.
         var answer = await AskAsync("tea", new { price = 1000 }, HttpStatusCode.OK);
         Assert.Equal(280, Units(answer.GetProperty("changed")), 12.0);
         Assert.Equal(forecast.Next28Days, Units(answer.GetProperty("today")), 1e-6);
@@ -235,7 +235,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
             Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
         }
 
-        // A price that cannot be costs no order.
+        // An invalid price does not cause an order to be lost.
         await Shop.PublishAsync(Shop.Product("gold", stock: 1) with { Price = Pence(1_000_000_000_000_000) });
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products where product_id = 'gold'") == 1);
         await Shop.PublishAsync(Order("gold", "gold", 100_000, LastDay));

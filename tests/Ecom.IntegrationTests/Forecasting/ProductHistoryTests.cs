@@ -18,7 +18,7 @@ public sealed class ProductHistoryTests(Backends backends) : IClassFixture<Backe
         var stock = shop.Service.Services.GetRequiredService<StockStore>();
         var prices = shop.Service.Services.GetRequiredService<PriceStore>();
 
-        // Each digit is a version, stated on that day of March.
+        // Each digit is a version, reported on that day of March.
         foreach (var order in new[] { "1234", "1342", "4321", "1423", "2413", "12341234" })
         {
             foreach (var version in order.Select(digit => digit - '0'))

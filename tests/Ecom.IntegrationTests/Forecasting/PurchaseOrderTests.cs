@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>What was ordered, from the order to its last unit.</summary>
+/// <summary>Tests purchase orders from placement to the last received unit.</summary>
 public sealed class PurchaseOrderTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private const string Orders = "/v1/purchase-orders";
@@ -86,7 +86,7 @@ public sealed class PurchaseOrderTests(Backends backends) : IClassFixture<Backen
         await RefuseAsync($"{path}/accept", "{}", "was cancelled", HttpStatusCode.Conflict);
         await RefuseAsync($"{path}/received", """{"quantity":25}""", "was cancelled", HttpStatusCode.Conflict);
 
-        // Nothing is on its way any more.
+        // Nothing is on order any more.
         var next = await Shop.ReadProposalsAsync(list => list.Any(one => one.UnderWay == 0), "?state=open");
         Assert.Equal(61, Assert.Single(next).Quantity);
     }

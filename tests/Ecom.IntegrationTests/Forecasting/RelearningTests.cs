@@ -11,7 +11,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>What was learnt follows what the shop takes back. Drinks sold double in one week of each four.</summary>
+/// <summary>Learnt effects are updated when the shop corrects its data. Drinks sold double one week in four.</summary>
 public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private RunningForecasting _shop = null!;
@@ -82,7 +82,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
     {
         var before = await LearnAsync();
 
-        // Nothing that is watched changes: only learning from all sales again finds the larger effect.
+        // No tracked input changes, so only relearning from all sales finds the larger effect.
         await RunAsync("""
             update order_lines set units = 2 * units
             where product_id not in ('pen', 'ink') and (@LastDay::date - day) % 28 between 14 and 20;
@@ -100,7 +100,7 @@ public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(await LearnAsync(), after, 1e-9);
     }
 
-    // What a quarter off does to the demand for tea.
+    // Returns the effect of a 25% discount on the demand for tea.
     private async Task<double> LearnAsync()
     {
         await _shop.ForecastAllAsync();

@@ -8,7 +8,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Proposals that a planner would sign.</summary>
+/// <summary>Tests that reorder proposals are realistic.</summary>
 public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private RunningForecasting? _running;
@@ -116,7 +116,7 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
         Assert.Equal((51, 10), (rest.Quantity, rest.UnderWay));
         Assert.NotEqual(proposal.ProposalId, rest.ProposalId);
 
-        // The other supplier has it all; nothing is due until that day, though the shelf is empty.
+        // The other supplier can deliver everything, so nothing is due until that day, although stock is zero.
         var reader = new PlanningClient(Shop.Service.CreateClient("read"));
         var due = Assert.Single(await reader.GetDueOrdersAsync().ToListAsync());
         var buyer = new PlanningClient(Shop.Service.CreateClient("ops"));
@@ -124,7 +124,7 @@ public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, I
         await Shop.StockAsync("tea", 0);
         Assert.Empty(await Shop.ReadProposalsAsync(_ => true, "?state=open"));
 
-        // Half of it came, and went at once.
+        // Half of the order arrived and sold immediately.
         Assert.Equal(40, (await DecideAsync(rest, "received", new { quantity = 40 })).ReceivedQuantity);
         var next = Assert.Single(await Shop.ReadProposalsAsync(list => list.Count > 0, "?state=open"));
         Assert.Equal((45, 21), (next.Quantity, next.UnderWay));

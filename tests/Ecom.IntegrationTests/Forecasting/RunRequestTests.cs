@@ -7,7 +7,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Requests for a run that meet the end of another.</summary>
+/// <summary>Tests run requests that arrive just as another run ends.</summary>
 public sealed class RunRequestTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]

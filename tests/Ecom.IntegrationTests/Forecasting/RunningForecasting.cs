@@ -14,7 +14,7 @@ using Npgsql;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Forecasting with a broker and a database of its own, on the morning after the shop's last day.</summary>
+/// <summary>Runs forecasting with its own broker and database, on the morning after the shop's last day.</summary>
 internal sealed class RunningForecasting : IAsyncDisposable
 {
     public static readonly DateTimeOffset LastDay = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
@@ -32,7 +32,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
 
     public ServiceHost Service => _service!;
 
-    /// <param name="backends">Where it gets them.</param>
+    /// <param name="backends">Provides the broker and the database.</param>
     /// <param name="store">Fills the database, given its connection string, before the service starts.</param>
     /// <param name="more">Further settings.</param>
     public static async Task<RunningForecasting> StartAsync(
@@ -68,7 +68,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
         app => app.MapForecasting(),
         _configuration);
 
-    /// <summary>Starts it again with another setting.</summary>
+    /// <summary>Restarts the service with a changed setting.</summary>
     public async Task RestartAsync(string setting, string value)
     {
         await Service.DisposeAsync();
@@ -82,7 +82,9 @@ internal sealed class RunningForecasting : IAsyncDisposable
         _broker.Dispose();
     }
 
-    /// <summary>One order a day, the last one on <see cref="LastDay"/> or so many days before it.</summary>
+    /// <summary>
+    /// Publishes one order a day, ending on <see cref="LastDay"/> or the given number of days before it.
+    /// </summary>
     public async Task SellAsync(string product, int days, Func<DateTimeOffset, int> unitsOn, int until = 0)
     {
         await Task.WhenAll(Enumerable.Range(until, days).Select(back =>
@@ -91,7 +93,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
             return PublishAsync(Order($"{product}-{back}", product, unitsOn(day), day));
         }));
 
-        // A forecast of a part of them would be another one.
+        // Wait for all orders, because a forecast from only some would differ.
         await Eventually.BeTrueAsync(async () =>
             await CountAsync($"order_lines where product_id = '{product}'") >= days);
         _hasNewSales = true;
@@ -101,10 +103,10 @@ internal sealed class RunningForecasting : IAsyncDisposable
         where T : class =>
         await Service.Services.GetRequiredService<IBus>().Publish(message);
 
-    /// <summary>Forecasts again and again until the product's forecast fits.</summary>
+    /// <summary>Repeats the forecast run until the product's forecast meets the condition.</summary>
     public async Task<Forecast> ForecastAsync(string product, Func<Forecast, bool> fits)
     {
-        // The first run begins by itself with the first order, and what it makes of a few days may fit too.
+        // The first order starts a run automatically, and its forecast from a few days could also meet the condition.
         if (_hasNewSales)
         {
             _hasNewSales = false;
@@ -114,10 +116,10 @@ internal sealed class RunningForecasting : IAsyncDisposable
         return (await ReadForecastAsync(product, forecast => forecast is not null && fits(forecast)))!;
     }
 
-    /// <summary>Forecasts again and again until the product has no forecast.</summary>
+    /// <summary>Repeats the forecast run until the product has no forecast.</summary>
     public Task NoForecastAsync(string product) => ReadForecastAsync(product, forecast => forecast is null);
 
-    /// <summary>Forecasts with all that is known by now.</summary>
+    /// <summary>Runs a forecast on all current data.</summary>
     public async Task ForecastAllAsync()
     {
         await PassAsync(0);
@@ -125,7 +127,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
         await PassAsync(0);
     }
 
-    /// <summary>Moves the clock, once no run is at work that would see both times.</summary>
+    /// <summary>Advances the clock once no run is in progress, so that no run sees both times.</summary>
     public async Task PassAsync(int days)
     {
         await Eventually.ReadAsync(
@@ -136,11 +138,11 @@ internal sealed class RunningForecasting : IAsyncDisposable
     public Task<List<Proposal>> ReadProposalsAsync(Func<List<Proposal>, bool> fits, string query = "") =>
         Eventually.ReadAsync(() => ReadAsync<List<Proposal>>($"/v1/reorder-proposals{query}"), fits);
 
-    /// <summary>Brings the proposals in line with what is known by now, as the service does at its interval.</summary>
+    /// <summary>Revises the proposals from the current data, as the service does periodically.</summary>
     public Task ReviseAsync() =>
         Service.Services.GetRequiredService<ReorderStore>().ReviseAsync(Clock.Now, CancellationToken.None);
 
-    /// <summary>Tells the stock of a product, and revises the proposals once it is known.</summary>
+    /// <summary>Reports the stock of a product, and revises the proposals once it is stored.</summary>
     public async Task StockAsync(string product, int stock)
     {
         await PublishAsync(Product(product, stock));
@@ -185,7 +187,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
     public static Money Pence(long amount) =>
         new() { Amount = amount, Currency = "GBP", BaseAmount = amount, BaseCurrency = "GBP" };
 
-    /// <summary>The product as the shop tells it now; each call is a newer version.</summary>
+    /// <summary>Creates a product update. Each call returns a newer version.</summary>
     public ProductChanged Product(string product, int? stock) => new()
     {
         EventId = Guid.NewGuid(),

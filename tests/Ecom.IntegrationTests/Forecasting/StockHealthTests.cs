@@ -27,7 +27,7 @@ public sealed class StockHealthTests(Backends backends) : IClassFixture<Backends
             {
                 Name = $"=\"{product}\", 1",
 
-                // Before an order could come.
+                // Before an order could arrive.
                 AvailableUntil = product == "leaves" ? LastDay.AddDays(6) : null,
             });
         }

@@ -11,7 +11,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Stock between two words of the shop.</summary>
+/// <summary>Tests the stock level between two reports from the shop.</summary>
 public sealed class StockTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -33,13 +33,13 @@ public sealed class StockTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(17, await FollowAsync(shop));
         Assert.Equal([null, 17, 17], await ReadDaysAsync(shop));
 
-        // The shop tells all of a product, whatever has changed of it.
+        // The shop sends the complete product, whichever field changed.
         await shop.PublishAsync(shop.Product("tea", stock: 20) with { Name = "Green tea" });
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where name = 'Green tea'") == 1);
         Assert.Equal(17, await FollowAsync(shop));
         Assert.Equal([null, 17, 17], await ReadDaysAsync(shop));
 
-        // A restocked product may have as many as before.
+        // A restocked product may have the same stock as before.
         await shop.PublishAsync(shop.Product("tea", stock: 20) with { StockReportedAt = sent.AddHours(2) });
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where stock = 20") == 1);
         Assert.Equal(20, await FollowAsync(shop));

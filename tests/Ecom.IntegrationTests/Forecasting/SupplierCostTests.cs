@@ -20,7 +20,7 @@ public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backend
         await SellAsync(shop, "tea");
         var tea = new ProductSupply { Supplier = Assam, UnitCost = 600 };
 
-        // 15 to place an order and 0.41 a day to keep a unit: five days cost least, which are 15 units on top of 19.
+        // At 15 per order and 0.41 a day to hold a unit, five days of cover cost least: 15 units on top of 19.
         Assert.Equal(15, (await planning.SetSupplierAsync(Assam, new SupplierTerms { OrderCost = 15 })).OrderCost);
         await AssertAsync(tea, orderCost: 15, quantity: 34);
         Assert.Equal(34, (await planning.AskWhatIfAsync("tea", new PlanChange { LeadTimeDays = 7 })).Changed.Order);
@@ -57,7 +57,7 @@ public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backend
         await shop.PublishAsync(shop.Product("chai", stock: 5) with { Cost = pound });
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where cost = 100") == 2);
 
-        // 61 units each: tea at its own cost, chai at the catalogue's, the others at none that is known.
+        // 61 units each: tea at its own cost, chai at the catalogue cost, and the others at an unknown cost.
         Assert.Equal(
             [new(Assam, "Assam Ltd", 3, 183, 61 * 350, 1, 1500), new DueWithSupplier(null, null, 1, 61, 0, 1, 0)],
             await planning.GetDueBySupplierAsync().ToListAsync());
@@ -67,7 +67,7 @@ public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backend
         var due = await planning.GetDueOrdersAsync(Assam).ToDictionaryAsync(one => one.ProductId);
         Assert.Equal((15_250, 6_100, null), (due["tea"].Value, due["chai"].Value, due["mate"].Value));
 
-        // What was ordered keeps the cost of its day.
+        // A placed order keeps the cost it was placed at.
         Assert.Equal(2_500, (await planning.AcceptAsync(due["tea"].ProposalId, quantity: 10)).Value);
         await planning.SetSupplyAsync("tea", supply with { UnitCost = 999 });
         var sheet = await http.GetStringAsync("/v1/reorder-proposals?state=accepted&format=csv");

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Terms that hold for all that a supplier sells.</summary>
+/// <summary>Tests terms that apply to all products of a supplier.</summary>
 public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private const string Assam = "/v1/suppliers/Assam%20Ltd";
@@ -30,7 +30,7 @@ public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, 
         using var named = await PutAsync("/v1/products/tea/supply", new { supplier = "Assam Ltd", unitCost = 250 });
         using var sent = await PutAsync(Assam, new { leadTimeDays = 12, packSize = 12 });
 
-        // 13 days until it is there and 14 more that it covers are 81 units; 76 are missing, which is seven packs.
+        // 13 days of lead time and 14 days of cover need 81 units. 76 are missing, which is seven packs.
         var proposals = await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 84));
         Assert.EndsWith("; 76 would do, but the supplier sells no fewer.", Assert.Single(proposals).Reason);
 

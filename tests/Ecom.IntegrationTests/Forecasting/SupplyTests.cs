@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Orders as the supplier takes them.</summary>
+/// <summary>Proposals respect the supplier's terms.</summary>
 public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private const string Path = "/v1/products/tea/supply";
@@ -32,7 +32,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
 
         await TellAsync(new { supplier = "Assam Ltd", leadTimeDays = 12, packSize = 12 });
 
-        // 13 days until it is there and 14 more that it covers are 81 units; 76 are missing, which is seven packs.
+        // 13 days of lead time and 14 days of cover need 81 units. 76 are missing, which is seven packs.
         var proposals = await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 84));
         Assert.Equal("Assam Ltd", Assert.Single(proposals).Supplier);
         Assert.Equal(39, proposals[0].ReorderPoint, 0.5);
@@ -58,7 +58,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
         await store.RequestRunAsync(CancellationToken.None);
         await TellAsync(new { leadTimeDays = 12 });
 
-        // Nobody asks again.
+        // The next run starts without another request.
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("forecast_runs") == runs + 2);
         await Eventually.ReadAsync(
             () => Shop.ReadAsync<Forecast>("/v1/products/tea/forecast"), forecast => forecast.ReorderPoint > 38);

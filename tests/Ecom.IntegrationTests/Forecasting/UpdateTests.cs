@@ -8,7 +8,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>Sales move forecasts between runs. Tea sold one order of four on each of 56 days.</summary>
+/// <summary>Sales update forecasts between runs. Tea sold one order of four units on each of 56 days.</summary>
 public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private const string Kept = "forecast_records join forecast_weeks using (origin, product_id)";
@@ -49,7 +49,7 @@ public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IA
     [Fact]
     public async Task A_rush_today_counts_in_updates_and_runs_but_not_in_what_is_judged()
     {
-        // 4 are expected and 8 more may be chance; the other 57 are one day's among 57.
+        // 4 units are expected and 8 more may be noise. The other 57 count as one day among 57.
         for (var order = 0; order < 23; order++)
         {
             await _shop.PublishAsync(Order($"today-{order}", "tea", 3, _shop.Clock.Now));
@@ -120,7 +120,7 @@ public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IA
         Assert.Equal(origin, (await ExpectAsync("tea", null)).Origin);
     }
 
-    // No further run, and the one forecast that is kept is that of the last.
+    // Asserts that no further run started and that only the last run's forecast is stored.
     private async Task AssertUndisturbedAsync()
     {
         Assert.Equal(_runs, await _shop.CountAsync("forecast_runs"));

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-/// <summary>What release 1.0.0 stored is there after an upgrade.</summary>
+/// <summary>Data stored by release 1.0.0 survives an upgrade.</summary>
 public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
 {
     // Three units on each of the 56 days up to 20 November 2026, as the release wrote them.

@@ -104,7 +104,7 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         Assert.Equal((84, 21, 66), (Of(empty, "units"), Of(empty, "unitsLost"), Of(empty, "order")));
         Assert.Equal([31_500, 47_250, 63_000, 78_750, 94_500], Interval(empty, "revenue"));
 
-        // Of 42 in the first week, 30 are sold at half the price; 63 later at the whole.
+        // Of 42 units in the first week, 30 sell at half price. Later, 63 sell at full price.
         var change = new PlanChange { Discount = 0.5, LastDay = new DateOnly(2026, 11, 27), Stock = 30 };
         var sale = (await new PlanningClient(Shop.Service.CreateClient("read")).AskWhatIfAsync("tea", change)).Changed;
         Assert.Equal((105.0, 78_000L, 22_200L, 57), (sale.Units, sale.Revenue, sale.Margin, sale.Order));
@@ -209,7 +209,7 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
         await Shop.PassAsync(0);
     }
 
-    // What a forecast could have learnt, in round numbers.
+    // Seeds the learnt values of a forecast with round numbers.
     private async Task PlantAsync(string columns)
     {
         await using var update = Shop.Service.Services.GetRequiredService<NpgsqlDataSource>()

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>A service that dies between the commit of an alert and its publication.</summary>
+/// <summary>Tests a crash between the commit of an alert and its publication.</summary>
 public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private TestDatabase _database = null!;
@@ -39,7 +39,7 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
 
         using var team = new TeamQueue();
 
-        // As if a replica that just died had the relay's lease.
+        // Simulates a crashed replica that still holds the relay's lease.
         await ExecuteAsync("""
             insert into leases values ('alert-relay', 'dead', now() + interval '1 hour')
             on conflict (name) do update set owner = excluded.owner, expires_at = excluded.expires_at
@@ -71,7 +71,8 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
             await CountAsync(
                 "select count(*) from alert_events where routing_key is not null and published_at is null") == 0);
 
-        // As if it had died between the broker's confirmation and the mark: the same again, under the same ids.
+        // Simulates a crash after the broker confirmed but before the rows were marked. The messages are resent with
+        // the same ids.
         await ExecuteAsync("update alert_events set published_at = null");
         var again = await Eventually.ReadAsync(
             () => team.ReadAsync(third), events => events.Count >= 12);

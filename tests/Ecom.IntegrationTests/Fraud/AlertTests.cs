@@ -20,7 +20,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>What is one alert, what the team does with it, and what it receives.</summary>
+/// <summary>
+/// Tests how payments are grouped into alerts, how analysts work on alerts, and which events they receive.
+/// </summary>
 public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     private static readonly JsonSerializerOptions _json =
@@ -116,7 +118,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         Assert.Equal("address_cards_7d", alert.Raised.Reasons[0].Code);
         Assert.Contains("one postal address", alert.Raised.Reasons[0].Text, StringComparison.Ordinal);
 
-        // Whoever looks up the last customer or device in it finds it too.
+        // A search for the alert's last customer or device finds it too.
         foreach (var query in new[] { $"customer={Request("drop", 5).CustomerId}", "device=d-drop-5" })
         {
             var alerts = (await _client.GetFromJsonAsync<Page<Alert>>($"/v1/alerts?{query}", _json))!.Items;
@@ -234,7 +236,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         Degraded = false,
     };
 
-    // Customers on a device: from the sixth on, device_crowd leads.
+    // Sends payments of several customers on one device. From the sixth on, device_crowd is the leading reason.
     private async Task CrowdAsync(string name, int customers)
     {
         for (var i = 1; i <= customers; i++)

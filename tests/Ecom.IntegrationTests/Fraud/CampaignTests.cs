@@ -19,7 +19,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>What a ring raises is one alert; it follows the ring, and whom the ring loses.</summary>
+/// <summary>A ring raises one alert, which is updated as the ring gains and loses members.</summary>
 public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixture>
 {
     private static readonly JsonSerializerOptions _json =
@@ -77,7 +77,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
         await PayAsync("work", 3, RingFixture.Dear);
         Assert.Equal(1, await CountAsync($"cases where case_id = '{locked}' and state = 'open'"));
 
-        // Two days on, the campaign's window is over.
+        // Two days later, the campaign's window has ended.
         var later = await PayAsync("work", 4, RingFixture.Dear, _now.AddDays(2));
         Assert.NotEqual(first, later);
         Assert.Equal((await ReadAsync(first!.Value)).CaseId, (await ReadAsync(later!.Value)).CaseId);
@@ -87,7 +87,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     [Fact]
     public async Task Payments_of_a_ring_at_once_on_two_replicas_are_one_ring_and_one_alert()
     {
-        // Eight in pairs: each pair has a device, and one address ties them all.
+        // Eight customers in pairs: each pair shares a device, and one address links them all.
         for (var i = 0; i < 8; i++)
         {
             await DecideAsync(Of("pairs", i, 100, _now.AddMinutes(i - 60)) with
@@ -234,7 +234,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
     [Fact]
     public async Task An_erased_customer_leaves_ring_and_alerts()
     {
-        // One and two, three and four by devices; two and three only by the address that two brings.
+        // Devices link one with two, and three with four. Only the second customer's address links two with three.
         var first = await PayAsync("erase", 1, RingFixture.Dear, device: "erase-d1");
         var second = await PayAsync("erase", 2, RingFixture.Dear, device: "erase-d1");
         var third = await PayAsync("erase", 3, RingFixture.Dear, device: "erase-d2");
@@ -276,7 +276,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
         var part = await ScalarAsync<Guid>("select ring_id from ring_customers where customer_id = 'old-c1'");
         Assert.Equal(2, await ScalarAsync<int>($"select customers from rings where ring_id = '{part}'"));
 
-        // They meet again, and part again.
+        // They are linked again, and the link expires again.
         await DecideAsync(Of("old", 1, 100, _now) with
         {
             PaymentId = "old-again",
@@ -298,7 +298,7 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
             """);
     }
 
-    // Each with a device and card of its own, behind one address.
+    // Creates a payment with its own device and card, from a shared address.
     private static PaymentAttempted Of(string name, int i, long amount, DateTimeOffset at) =>
         FraudFixture.Payment($"{name}-{i}", $"{name}-c{i}", $"{name}-d{i}", at) with
         {

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Cases, and the stream of what happens.</summary>
+/// <summary>Tests cases and the event stream.</summary>
 public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     private readonly HttpClient _client = fixture.First.CreateClient(Scopes.Fraud);
@@ -263,7 +263,7 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
         return events;
     }
 
-    // Customers on one device: alerts from the third on; their case.
+    // Sends payments of several customers on one device, which raise alerts from the third on. Returns their case.
     private async Task<string> AttackAsync(string name, int customers)
     {
         for (var i = 1; i <= customers; i++)
@@ -274,7 +274,7 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
         return (string)(await GetAsync($"/v1/cases?device=d-{name}"))["items"]![0]!["caseId"]!;
     }
 
-    // What waits for a lock, ends when the lock is given back.
+    // Asserts that the operation waits for a lock and completes when the lock is released.
     private async Task BlockedAsync(
         Func<NpgsqlConnection, Task> hold, Func<Task> meanwhile, params Func<Task>[] waiting)
     {

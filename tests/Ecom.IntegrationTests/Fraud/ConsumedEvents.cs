@@ -4,7 +4,7 @@ using MassTransit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Counts views and orders once they are remembered: they leave no row to wait for.</summary>
+/// <summary>Counts consumed views and orders, which leave no database row to wait for.</summary>
 internal sealed class ConsumedEvents : IConsumeObserver
 {
     private int _count;

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Payments that wait at the same time are decided together, and as if each had come alone.</summary>
+/// <summary>Concurrent payments are decided in a batch, with the same results as if each had arrived alone.</summary>
 public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow().AddMinutes(-30);
@@ -48,7 +48,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
     [Fact]
     public async Task One_that_cannot_be_stored_keeps_nobody_from_a_decision()
     {
-        // No text of PostgreSQL holds a NUL.
+        // PostgreSQL text cannot contain NUL.
         var decisions = await DecideAsync(Enumerable.Range(0, 20).Select(i => i == 9
             ? Payment("bad", i) with { OrderId = "\0" }
             : Payment("bad", i)));
@@ -86,7 +86,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture) : IClassFixture<Fra
         Assert.Equal(7, await ScalarAsync("select count(*) from decisions where payment_id like 'mixed-%'"));
     }
 
-    // All are waiting before the first is decided; null stands for a failure.
+    // Queues all payments before the first is decided. A failure is returned as null.
     private Task<Decision?[]> DecideAsync(IEnumerable<PaymentAttempted> payments) =>
         Task.WhenAll(payments.ToArray().Select(async payment =>
         {

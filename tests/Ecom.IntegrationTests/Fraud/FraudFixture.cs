@@ -9,14 +9,14 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Two replicas of fraud on servers of their own.</summary>
+/// <summary>Runs two replicas of the fraud service on their own servers.</summary>
 public class FraudFixture : IAsyncLifetime
 {
     private readonly Backends _backends = new();
     private readonly TeamQueue _team = new();
     private LentVirtualHost _broker = null!;
 
-    /// <summary>Rules by which some customers on one device are enough for an alert, at any hour.</summary>
+    /// <summary>Gets rules under which a few customers on one device raise an alert, at any time of day.</summary>
     public static IReadOnlyDictionary<string, string?> StrictRules { get; } = new Dictionary<string, string?>
     {
         ["Fraud:Rules:device_cards_1h:When"] = "device_cards_1h_with_this >= 4",
@@ -26,11 +26,11 @@ public class FraudFixture : IAsyncLifetime
         ["Fraud:Rules:dear_at_night:Enabled"] = "false",
     };
 
-    // Most tests are about alerts of single keys, which campaigns would gather.
+    // Most tests cover alerts of single keys, which campaigns would merge.
     protected virtual Dictionary<string, string?> Settings { get; } =
         new(StrictRules) { ["Fraud:Rings:MinCampaignCustomers"] = "1000", ["Fraud:ImportPause"] = "00:00:00" };
 
-    /// <summary>The clock of both.</summary>
+    /// <summary>Gets the clock of both replicas.</summary>
     protected virtual TimeProvider Clock => TimeProvider.System;
 
     internal ServiceHost First { get; private set; } = null!;
@@ -69,7 +69,7 @@ public class FraudFixture : IAsyncLifetime
         where T : class =>
         First.Services.GetRequiredService<IBus>().Publish(message, publish => publish.MessageId = messageId);
 
-    /// <summary>All that ever lay in the fraud team's queue, in its order.</summary>
+    /// <summary>Returns every message that the fraud team's queue has received, in order.</summary>
     internal Task<IReadOnlyList<QueuedEvent>> ReadAlertsAsync() => _team.ReadAsync(First);
 
     private Task<ServiceHost> StartAsync(Dictionary<string, string?> configuration) => ServiceHost.StartAsync(
@@ -96,10 +96,12 @@ public class FraudFixture : IAsyncLifetime
     };
 }
 
-/// <summary>The same, with campaigns, and one rule that raises at will in place of those about rings.</summary>
+/// <summary>
+/// A <c>FraudFixture</c> with campaigns, whose ring rules are replaced by one that tests can trigger.
+/// </summary>
 public sealed class RingFixture : FraudFixture
 {
-    /// <summary>From this amount on, a payment raises an alert of its customer.</summary>
+    /// <summary>The amount from which a payment raises a customer alert.</summary>
     internal const long Dear = 40_000;
 
     protected override Dictionary<string, string?> Settings { get; } = new()
@@ -114,7 +116,7 @@ public sealed class RingFixture : FraudFixture
     };
 }
 
-/// <summary>The service as a shop has it that sets nothing.</summary>
+/// <summary>Runs the fraud service with default settings.</summary>
 public sealed class DefaultFixture : FraudFixture
 {
     protected override Dictionary<string, string?> Settings { get; } = [];

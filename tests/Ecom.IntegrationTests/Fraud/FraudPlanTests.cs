@@ -23,7 +23,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.Fraud;
 
 /// <summary>
-/// What fraud reads by pages, again and again, or for a payment costs what it gives, however much there is.
+/// The cost of fraud's paged, recurring and per-payment queries depends on the result, not on the table size.
 /// </summary>
 public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fraud", Add)
 {
@@ -44,9 +44,9 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
 
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow();
 
-    // A payment every 3 minutes, of which every other raised an alert and the rest are yet to be counted in Redis. A
-    // few are critical, blocked and Anna's. Open are the last two hundred alerts; the first has a fifth of the
-    // payments. The second list was filled after the first.
+    // A payment every 3 minutes. Every second one raised an alert, and the rest are not yet counted in Redis. A few are
+    // critical, blocked and Anna's. The last two hundred alerts are open, and the first has a fifth of the payments.
+    // The second list was filled after the first.
     protected override string Fill => $$"""
         insert into decisions (payment_id, order_id, customer_id, card_hash, device_id, ip_hash, amount, currency,
             base_amount, base_currency, vector, decision, score, reasons, decided_by, arrival, backfill, attempted_at,
@@ -257,7 +257,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     [Fact]
     public async Task A_new_alert_costs_the_same_among_many_open_cases()
     {
-        // Few enough that reading them in their order seems the quickest way to the oldest that fits.
+        // So few that a scan in order looks like the cheapest way to find the oldest match.
         await RunAsync($"""
             truncate cases cascade;
             insert into cases (case_id, dedup_base, customer_id, device_id, opened_at, changed_at)
@@ -276,7 +276,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     {
         await FollowOnceAsync();
 
-        // On no list; on one, again; of a ring whose customers have open alerts.
+        // A customer on no list, one on a list (twice), and one in a ring whose customers have open alerts.
         foreach (var (number, customer) in new[] { Many * 3 / 2, 39, 39, (2 * Many) - 1 }.Index())
         {
             var payment = FraudFixture.Payment($"next-{number}", $"c{customer}", $"d{customer / 2}", _now);
@@ -296,7 +296,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
     {
         await FollowOnceAsync();
 
-        // It holds only the last moments, and an erasure empties it.
+        // The table holds only recent changes, and an erasure empties it.
         await RunAsync("truncate recent_changes");
         await RunAsync("update cases set dedup_base = 'customer:b' || position || '|é' where position < 20");
         var erased = new CustomerErased
@@ -321,10 +321,10 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         builder.AddFraud();
     }
 
-    // Of the alert that payment p1, p3, … raised, and of its case.
+    // Returns the id of the alert that payment p1, p3, … raised, which is also the id of its case.
     private static Guid IdOf(int number) => new($"{number:x32}");
 
-    // What decisions need in memory.
+    // Loads the in-memory caches that decisions need.
     private async Task FollowOnceAsync()
     {
         foreach (var follower in Get<IEnumerable<IHostedService>>()
@@ -335,7 +335,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         }
     }
 
-    // After some calls PostgreSQL may keep one plan of a statement for all arguments; here it does so at once.
+    // Forces generic plans, which PostgreSQL may otherwise choose only after several calls.
     private async Task KeepPlansAsync()
     {
         await RunAsync("""
@@ -346,7 +346,7 @@ public sealed class FraudPlanTests(Backends backends) : PlanTests(backends, "fra
         Database.Clear();
     }
 
-    // The first page, and one in the middle.
+    // Checks the first page and one in the middle.
     private async Task AssertPagesAsync<TStore>(Func<TStore, long, Task> read, object what)
         where TStore : notnull
     {

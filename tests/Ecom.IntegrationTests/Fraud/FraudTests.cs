@@ -22,7 +22,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>The service over the real bus; every test has customers, cards, devices of its own.</summary>
+/// <summary>Tests the service over the real bus. Each test uses its own customers, cards and devices.</summary>
 public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     private static readonly JsonSerializerOptions _json =
@@ -75,7 +75,8 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         await Eventually.BeTrueAsync(() => database.ExecuteScalarAsync<bool>(
             "select count(*) = 0 from alert_events where routing_key is not null and published_at is null"));
 
-        // Three cards on a device, then four and five: another leading reason, another alert, which the fifth joins.
+        // Three cards on a device raise an alert. The fourth has another leading reason and raises a second alert,
+        // which the fifth joins.
         var ids = new[] { ring[2], ring[3], ring[3] }.Select(payment => PaymentIds.Alert(payment.PaymentId)).ToArray();
         await Eventually.ReadAsync(async () => (await AlertsOfAsync("ring")).Count, count => count == ids.Length);
         var alerts = await AlertsOfAsync("ring");

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Reads of the generations that overtake each other.</summary>
+/// <summary>Tests overlapping reads of the generations.</summary>
 public sealed class GenerationReadingTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     [Theory]

@@ -16,14 +16,14 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>An import waits until a test makes it due.</summary>
+/// <summary>Holds imported payments back until a test makes them due.</summary>
 public sealed class ImportFixture : FraudFixture
 {
     protected override Dictionary<string, string?> Settings { get; } =
         new() { ["Fraud:ImportPause"] = "01:00:00", ["Fraud:ImportWait"] = "03:00:00" };
 }
 
-/// <summary>An imported payment is judged by its past, not its future, however they arrive.</summary>
+/// <summary>An imported payment is scored only on earlier events, whatever the order of arrival.</summary>
 public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<ImportFixture>
 {
     private static readonly DateTimeOffset _start = new(2024, 3, 1, 0, 0, 0, TimeSpan.Zero);
@@ -67,7 +67,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
     [Fact]
     public async Task One_that_cannot_be_stored_is_parked_and_can_be_replayed_while_the_others_go_on()
     {
-        // No text of PostgreSQL holds a NUL.
+        // PostgreSQL text cannot contain NUL.
         var bad = Payment("parked-1", "parked-1", -9) with { OrderId = "\0" };
         await PublishAsync([Payment("parked-0", "parked-0", -10), bad, Payment("parked-2", "parked-2", -8)]);
         await AgeAsync(hours: 2, "true");
@@ -136,7 +136,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
         using var ops = fixture.First.CreateClient(Scopes.Ops);
         await Eventually.ReadAsync(CountAsync, count => count == waiting);
 
-        // Null while a server is too slow for its check.
+        // Returns null while a server's health check times out.
         async Task<int?> CountAsync()
         {
             using var health = await ops.GetAsync(new Uri("/health/ready", UriKind.Relative));

@@ -35,7 +35,7 @@ internal sealed class InventedHistory
         }
     }
 
-    /// <summary>The messages in no order, and likewise the views within theirs.</summary>
+    /// <summary>Returns the messages, and the views within them, in random order.</summary>
     public object[] Shuffled()
     {
         object[] all = [.. _events.Select(one => one.Message)];
@@ -47,7 +47,7 @@ internal sealed class InventedHistory
         ];
     }
 
-    /// <summary>The vector of each payment when events are counted one by one, in the order of time.</summary>
+    /// <summary>Returns the vector of each payment when events are counted one by one in time order.</summary>
     public IEnumerable<(string PaymentId, NamedVector Vector)> VectorsInOrder()
     {
         var memory = new FeatureMemory(FraudFeatures.Set);

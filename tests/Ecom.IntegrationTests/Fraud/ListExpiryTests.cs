@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Entries of lists end by the service's clock, without a change that it could follow.</summary>
+/// <summary>List entries expire by the service's clock, without a change that would refresh the cache.</summary>
 public sealed class ListExpiryTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]

@@ -20,10 +20,10 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>What the service remembers and serves, against the same computation without it.</summary>
+/// <summary>Compares the features that the service stores and serves with an offline computation.</summary>
 public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
-    // A quarter to an hour: what is known half an hour later lies in another tile, whatever the time of the run.
+    // Fixed at quarter to the hour, so that half an hour later is always in another tile.
     private readonly DateTimeOffset _now = new DateTimeOffset(
         TimeProvider.System.GetUtcNow().Ticks / TimeSpan.TicksPerHour * TimeSpan.TicksPerHour, TimeSpan.Zero)
         .AddMinutes(-15);
@@ -87,7 +87,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         }).ToArray();
         for (var i = 0; i < payments.Length; i++)
         {
-            // A, B, A — and disputes before and after their payments.
+            // Delivers in the order A, B, A, with disputes both before and after their payments.
             foreach (var at in new[] { i, (i + 1) % payments.Length, i })
             {
                 await fixture.PublishAsync(payments[at].EventId, payments[at]);
@@ -115,7 +115,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         }
 
         var store = fixture.Second.Services.GetRequiredService<OnlineFeatures>().Active;
-        // The whole shop has the payments of all tests.
+        // The shop entity includes the payments of all tests.
         var entities = payments.Select(PaymentVector.EventOf).SelectMany(PaymentVector.EntitiesOf).Distinct()
             .Where(entity => entity.Kind != EntityKind.Shop).ToArray();
         Assert.True(entities.Length > 15);
@@ -238,7 +238,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         await ExecuteAsync(
             "update decisions set decided_at = now() - interval '2 hours' where payment_id like 'old-%'");
 
-        // The service's own job may be quicker.
+        // The service's own job may get there first.
         await Labels.MatureAsync(TimeSpan.FromDays(30), 100, CancellationToken.None);
         await Eventually.BeTrueAsync(async () => await ScalarAsync(
             "select count(*) from decisions where matured and payment_id like 'old-%'") == 2);
@@ -315,7 +315,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
         Assert.Equal((0, 1), (vector["ip_payments_1h"], vector["customer_is_new"]));
     }
 
-    // Few of everything, so that they meet; an hour apart.
+    // Creates payments an hour apart, from few distinct entities so that they overlap.
     private PaymentAttempted Payment(string name, int i) =>
         FraudFixture.Payment($"{name}-{i}", $"{name}-c{i % 3}", $"{name}-d{i % 2}", _now.AddHours(i - 48)) with
         {

@@ -16,8 +16,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Fraud;
 
 /// <summary>
-/// Two replicas of fraud, and what they ask training for: artefacts, and who is challenger. What training itself does
-/// is tested with it.
+/// Runs two replicas of fraud and a stand-in for training that serves artefacts and the challenger. Training has its
+/// own tests.
 /// </summary>
 public sealed class ModelFixture : IAsyncLifetime
 {
@@ -77,9 +77,9 @@ public sealed class ModelFixture : IAsyncLifetime
     }
 
     /// <summary>Publishes that a version was promoted.</summary>
-    /// <param name="version">Its number.</param>
-    /// <param name="model">What training gives away for it; null: nothing, as if its file were lost.</param>
-    /// <param name="at">When.</param>
+    /// <param name="version">The version number.</param>
+    /// <param name="model">The artefact that training serves, or null to simulate a lost file.</param>
+    /// <param name="at">The time of the promotion.</param>
     internal Task PromoteAsync(int version, FraudModel? model, DateTimeOffset at)
     {
         var artefact = model is null ? [1, 2, 3] : PlantedFraudModel.ToBytes(model);

@@ -60,7 +60,7 @@ public sealed partial class ModelTests
         await CloseAlertsAsync();
     }
 
-    // Its training data always had a device, and it blocks payments without one.
+    // Creates a model whose training data always had a device, and which blocks payments without one.
     private FraudModel DeviceModel() => PlantedFraudModel.Make(
         -1, 0.001, 0.99, _now.AddDays(-10), names: [DeviceFeature, .. PlantedFraudModel.Names.Skip(1)]);
 

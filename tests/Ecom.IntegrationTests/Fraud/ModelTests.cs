@@ -18,7 +18,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>The model in the service: one test after the other, each promotes versions of its own.</summary>
+/// <summary>Tests the model in the service. The tests run in sequence, and each promotes its own versions.</summary>
 public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<ModelFixture>
 {
     private const long Suspicious = 20_000;
@@ -44,7 +44,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         Assert.Equal(suspicious.Reasons, heard.Reasons);
         Assert.NotNull(suspicious.AlertId);
 
-        // As it was judged, so again; and one number of the vector changed shows.
+        // Rescoring gives the same result, and a change to one value of the vector is detected.
         Assert.True(await IsSameAsync("decides-1"));
         var changed = new Dictionary<string, double?>(suspicious.Vector) { ["amount"] = 10_001 };
         await ExecuteAsync($"""
@@ -99,7 +99,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         Assert.Equal(1, models.GetProperty("challenge").GetProperty("block").GetInt32());
         Assert.Equal(1, models.GetProperty("challenge").GetProperty("differing").GetInt32());
 
-        // Promoted, it is challenger no more.
+        // Once promoted, it is no longer the challenger.
         await ServeAsync(202, Model(from: 4_000));
         Assert.Equal(0, await ScalarAsync("select count(*) from model_roles where role = 'challenger'"));
     }
@@ -159,7 +159,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         Assert.Equal(1, await ScalarAsync(
             $"select count(*) from model_changes where version = 501 and made_by = '{ModelStore.Guard}'"));
 
-        // A person's word goes before the guard's, both ways.
+        // A manual decision overrides the guard in both directions.
         Assert.Equal(HttpStatusCode.NoContent, await PostAsync("suspend", 501, "Not before Monday."));
         await FallbackAsync("Not before Monday.");
         Assert.Equal(HttpStatusCode.NoContent, await PostAsync("resume", 501, "The change is meant."));
@@ -199,7 +199,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
 
         Assert.Equal(601, (await DecideAsync("lost-1", Suspicious)).Opinion!.Version);
 
-        // And one that was suspended stays so until its successor is there.
+        // A suspended version stays suspended until its successor is loaded.
         await ServeAsync(603, Model());
         Assert.Equal(HttpStatusCode.NoContent, await PostAsync("suspend", 603, "Wrong."));
         await FallbackAsync("Wrong.");
@@ -231,7 +231,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
             await DecideAsync($"judged-{i}", i < 3 ? 15_000 : Harmless, at: at.AddMinutes(i));
         }
 
-        // Two of the three were fraud, and one that was not suspected.
+        // Two of the three were fraud, as was one payment that was not flagged.
         var labels = fixture.First.Services.GetRequiredService<LabelStore>();
         for (var i = 0; i < 10; i++)
         {
@@ -240,7 +240,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
                 CancellationToken.None);
         }
 
-        // A late dispute counts more than the silence that was noted meanwhile.
+        // A late dispute overrides the genuine label that was inferred in the meantime.
         await labels.RecordAsync(
             new NewLabel(Guid.NewGuid(), "judged-0", false, "maturity", null, at.AddDays(2)), CancellationToken.None);
         await ExecuteAsync("delete from model_outcomes");
@@ -271,7 +271,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         Assert.True((await explained.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("holds").GetBoolean());
     }
 
-    // Of amounts between 4,500 and 5,500 by default, all of them harmless.
+    // By default, the model is trained on amounts between 4,500 and 5,500, all of them harmless.
     private FraudModel Model(float from = 10_000) => PlantedFraudModel.Make(from, 0.99, 0.001, _now.AddDays(-10));
 
     private static ModelsSnapshot Models(ServiceHost host) =>
@@ -310,7 +310,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
 
     private async Task<bool?> IsSameAsync(string id)
     {
-        // Just before it in the order of ids.
+        // A cursor just before the id.
         var page = await fixture.Second.Services.GetRequiredService<DecisionVerification>()
             .VerifyAsync(id[..^1], 1_000, CancellationToken.None);
         return page.Items.Single(item => item.PaymentId == id).Same;

@@ -13,7 +13,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>What a shop meets that sets nothing: the default rules, and checkouts as people write them.</summary>
+/// <summary>Tests a shop with default settings: the default rules and typical checkout requests.</summary>
 public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<DefaultFixture>
 {
     private readonly DateTimeOffset _now = DateTimeOffset.FromUnixTimeMilliseconds(
@@ -63,7 +63,7 @@ public sealed class OrdinaryShopTests(DefaultFixture fixture) : IClassFixture<De
             decisions.Add((await DecidedAsync($"{name}-{i}")).GetProperty("decision").GetString());
         }
 
-        // Of payments that come together the bus may bring those of the first two customers before all others.
+        // For simultaneous payments, the bus may deliver those of the first two customers before all others.
         Assert.InRange(decisions.Count(decision => decision == "Review"), secondsBetween > 0 ? 6 : 4, 6);
     }
 

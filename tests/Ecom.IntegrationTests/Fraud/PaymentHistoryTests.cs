@@ -15,7 +15,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Payments as training reads them. Each test has a year of its own.</summary>
+/// <summary>Tests the payment history that training reads. Each test uses its own year.</summary>
 public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     private DecisionStore Decisions => fixture.First.Services.GetRequiredService<DecisionStore>();
@@ -211,7 +211,7 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
         var ids = string.Join(',', payments.Select(id => $"'{id}'"));
         await ExecuteAsync($"update decisions set decided_at = now() - interval '2 hours' where payment_id in ({ids})");
 
-        // The service's own job may be at them.
+        // The service's own job may be processing them.
         await Labels.MatureAsync(TimeSpan.FromDays(30), 1_000, CancellationToken.None);
         await Eventually.ReadAsync(
             () => QueryAsync<long>($"select count(*) from decisions where matured and payment_id in ({ids})"),

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Fraud behind a pooler that gives each transaction another session.</summary>
+/// <summary>Tests fraud behind a connection pooler that gives each transaction a different session.</summary>
 public sealed class PgBouncerTests(Backends backends) : IClassFixture<Backends>
 {
     private const string LeftLocks = """
@@ -29,7 +29,8 @@ public sealed class PgBouncerTests(Backends backends) : IClassFixture<Backends>
         await using var fraud = await StartAsync(database);
         var engine = fraud.Services.GetRequiredService<FraudEngine>();
 
-        // One that fails, since no text of PostgreSQL holds a NUL; one that is not stored; an outcome that comes late.
+        // One payment fails because PostgreSQL text cannot contain NUL, one is not stored, and one outcome arrives
+        // late.
         await Assert.ThrowsAsync<PostgresException>(() => DecideAsync(engine, Payment(0) with { OrderId = "\0" }));
         await engine.PreviewAsync(Payment(0), default);
         await DecideAsync(engine, Payment(0));
@@ -45,7 +46,7 @@ public sealed class PgBouncerTests(Backends backends) : IClassFixture<Backends>
             """) == 0);
     }
 
-    // Past the service's own queue, so that only the locks keep payments apart.
+    // Bypasses the service's queue, so that only the locks serialize the payments.
     private static async Task<Decision> DecideAsync(FraudEngine engine, PaymentAttempted payment)
     {
         var pending = new PendingPayment(payment, Arrival.Request);

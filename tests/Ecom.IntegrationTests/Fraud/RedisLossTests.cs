@@ -23,7 +23,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>What fraud remembers is lost, and made again from its decisions and ingestion's log.</summary>
+/// <summary>Fraud's state in Redis is lost and rebuilt from its decisions and ingestion's log.</summary>
 public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private static readonly JsonSerializerOptions _json =
@@ -58,7 +58,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         _database = await backends.CreateDatabaseAsync("fraud");
         _server = await backends.StartOwnRedisAsync();
 
-        // Without Redis at its start, the service would replace the first generation. It still reconnects quickly.
+        // If Redis timed out at startup, the service would replace the first generation. It still reconnects quickly.
         var redis = _server.Configuration + ",connectRetry=60,asyncTimeout=60000";
         _redis = await ConnectionMultiplexer.ConnectAsync(redis + ",allowAdmin=true");
         _fraud = await ServiceHost.StartAsync(
@@ -91,7 +91,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         var before = await StoredHashes.ReadAsync(_redis, 1);
         Assert.True(before.Count > 10, $"{before.Count} states are too few to mean anything.");
 
-        // Nothing is made again before a decision was seen that tells of the loss.
+        // Pause the rebuild until the test has seen a degraded decision.
         var paused = await PausedJob.BeginAsync(_fraud, "rebuild");
         await FlushAsync();
         var meanwhile = await AssessAsync("meanwhile", "m", "d-m");
@@ -233,7 +233,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     {
         await AssessAsync("crashed", "c1", "d1", succeeded: false);
 
-        // As a kill between commit and count leaves it.
+        // Simulates a crash between the commit and the count.
         await FlushAsync(keepMarker: true);
         await ExecuteAsync("""
             insert into uncounted (payment_id, attempt, outcome, since)
@@ -303,7 +303,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await Eventually.ReadAsync(() => Task.FromResult(_consumed.Count), count => count == first + 12);
     }
 
-    // With a further one. Redis answers before it writes while the disk is busy with the second before.
+    // Waits for a newer position. Redis responds before writing while the disk is busy with the previous second.
     private async Task<Dictionary<string, byte[]>> FilesWithPositionAsync()
     {
         var last = await ScalarAsync("select last_value from positions");

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Rings in the tables, against the same rings in memory and against a walk over the stored ties.</summary>
+/// <summary>Compares the stored rings with rings computed in memory and with a traversal of the stored links.</summary>
 public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     private readonly DateTimeOffset _now = DateTimeOffset.FromUnixTimeMilliseconds(
@@ -24,7 +24,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
         var memory = new RingMemory(options);
         for (var i = 0; i < 120; i++)
         {
-            // Over two months, so that ties run out; some late by hours.
+            // Spans two months, so that links expire. Some payments are hours late.
             var at = _now.AddHours((12 * i) - 1500).AddMinutes(-random.Next(3) * random.Next(1500));
             var payment = Payment("replay", i, random, 30, at);
             var decision = await DecideAsync(payment, i);
@@ -62,7 +62,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
                 Enumerable.Range(0, 2 * Rings).Select(i => DecideAsync(Of(i, i / 2, "a", 9), i)));
             Assert.Equal(Rings, (await SetsAsync(name)).Length);
 
-            // Each of another customer, with the device of the next ring: no two share a lock.
+            // Each payment has a different customer and the device of the next ring, so no two share a lock.
             await Task.WhenAll(
                 Enumerable.Range(0, Rings - 1).Select(i => DecideAsync(Of(2 * i, i + 1, "b", 1), i)));
 
@@ -93,7 +93,7 @@ public sealed class RingStoreTests(FraudFixture fixture) : IClassFixture<FraudFi
 
         await deciding;
 
-        // A few of them may have been decided before the first tie ran out.
+        // A few payments may have been decided before the first link expired.
         await Eventually.BeTrueAsync(async () => await WaneAsync() > 20);
         await AllCountsAreRightAsync();
 

@@ -19,7 +19,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Rules and lists from the first draft to the last roll-back, on two replicas.</summary>
+/// <summary>Tests rules and lists from draft to rollback, on two replicas.</summary>
 public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     private static readonly JsonSerializerOptions _json =
@@ -77,7 +77,7 @@ public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFix
         Assert.Equal(FraudDecision.Allow, (await AssessAsync("life-6", 100_000)).Decision);
         Assert.Equal(HttpStatusCode.Conflict, await TryAsync(_author, "big/rollback"));
 
-        // Six decisions by three sets of rules, two of which came back; each is judged again by its own.
+        // Six decisions under three rule sets, two of which were restored. Each is re-evaluated with its own set.
         var page = await ReadAsync<VerificationPage>(_author, "/v1/decisions/verification?after=life-&limit=6");
         Assert.All(page.Items, item => Assert.True(item.Same, $"{item.PaymentId} is not the same."));
         Assert.Equal(3, page.Items.Select(item => item.DecidedBy).Distinct().Count());
@@ -223,7 +223,7 @@ public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFix
         Assert.Single(lists.HitsOf(listed.Texts, end.AddSeconds(-1)));
         Assert.Empty(lists.HitsOf(listed.Texts, end.AddSeconds(1)));
 
-        // What was on the list then still counts when the decision is judged again.
+        // Re-evaluating a decision uses the list as it was at the time.
         var page = await ReadAsync<VerificationPage>(_author, "/v1/decisions/verification?after=list-&limit=3");
         Assert.All(page.Items, item => Assert.True(item.Same));
     }
@@ -238,7 +238,8 @@ public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFix
             await AssessAsync($"past-{i}", amount, at: march.AddDays(i));
         }
 
-        // The first is known by April, the second only later; the third is about goods, so it was genuine.
+        // The first dispute is known by April and the second only later. The third is about goods, so the payment was
+        // genuine.
         await DisputeAsync("past-0", march.AddDays(20), "fraudulent");
         await DisputeAsync("past-1", march.AddDays(60), "fraudulent");
         await DisputeAsync("past-2", march.AddDays(10), "product_not_received");
@@ -262,7 +263,7 @@ public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFix
         Assert.Equal(0, result.WithoutRules);
         Assert.Null(answer.Note);
 
-        // Of the fourth nobody has said anything.
+        // The fourth payment has no label.
         await DraftAsync("any", "amount >= 100");
         answer = await PostAsync<BacktestResponse>(
             "/v1/rules/any/versions/1/backtest", new { from = march, to = march.AddDays(31) });
@@ -292,7 +293,7 @@ public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFix
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         await Eventually.BeTrueAsync(async () => await WaitersAsync(source) == 0);
 
-        // The database lets go of the first a moment before the service does.
+        // The database releases the first replay shortly before the service does.
         var next = Eventually.ReadAsync(
             () => _author.PostAsJsonAsync(path, year), response => response.StatusCode != HttpStatusCode.Conflict);
         await Eventually.BeTrueAsync(async () => await WaitersAsync(source) == 1);
@@ -342,7 +343,7 @@ public sealed class RuleLifeTests(FraudFixture fixture) : IClassFixture<FraudFix
         return fixture.PublishAsync(dispute.EventId, dispute);
     }
 
-    // Both replicas hold the newest change in memory.
+    // Waits until both replicas have cached the newest change.
     private async Task FollowedAsync()
     {
         var newest = await fixture.First.Services.GetRequiredService<RuleChanges>().ReadNewestAsync(default);

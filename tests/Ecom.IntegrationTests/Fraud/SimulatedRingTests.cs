@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Rings of a shop with known truth, against homes, offices and other honest customers.</summary>
+/// <summary>Tests ring detection on a simulated shop with households, offices and other honest customers.</summary>
 [Trait("Length", "Long")]
 public sealed class SimulatedRingTests(ShopFixture fixture, ITestOutputHelper output) : IClassFixture<ShopFixture>
 {
@@ -27,7 +27,9 @@ public sealed class SimulatedRingTests(ShopFixture fixture, ITestOutputHelper ou
     }
 }
 
-/// <summary>Two replicas at the end of the simulated history, to which old payments are not late.</summary>
+/// <summary>
+/// Runs two replicas with the clock at the end of the simulated history, accepting old payments as on time.
+/// </summary>
 public sealed class ShopFixture : FraudFixture
 {
     protected override Dictionary<string, string?> Settings { get; } = new() { ["Fraud:LateAfter"] = "365.00:00:00" };

@@ -8,20 +8,22 @@ using Npgsql;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>A simulated shop whose payments go through the live service in their order.</summary>
+/// <summary>Sends the payments of a simulated shop through the live service, in order.</summary>
 internal sealed class SimulatedRings
 {
-    // So many wait at the same time: the service decides them together, but those that share something in order.
+    // The service decides concurrent payments in a batch, but keeps the order of those that share an entity.
     private const int AtOnce = 32;
 
-    // What went before is imported: the service knows the customers.
+    // The first days are imported, so that the service knows the customers.
     private static readonly TimeSpan _imported = TimeSpan.FromDays(30);
 
     private readonly ShopHistory _shop;
     private readonly DateTimeOffset _from;
     private readonly Dictionary<string, Guid?> _atOnce = [];
 
-    /// <summary>When the history ends: seasons and weekdays make another shop of each other day.</summary>
+    /// <summary>
+    /// Gets the end of the history. It is fixed because seasons and weekdays change the simulated shop.
+    /// </summary>
     public static DateTimeOffset End { get; } = new(2026, 12, 22, 0, 0, 0, TimeSpan.Zero);
 
     public SimulatedRings(int seed)
@@ -40,7 +42,7 @@ internal sealed class SimulatedRings
         _from = End.AddDays(-75) + _imported;
     }
 
-    /// <summary>Rings and farms of three accounts and more that begin after the import.</summary>
+    /// <summary>Gets the rings and farms with at least three accounts that start after the import.</summary>
     public IReadOnlyList<FraudRing> Rings =>
     [
         .. _shop.Truth.Rings.Where(ring => ring.Accounts.Count >= 3 && ring.From >= _from),
@@ -48,7 +50,7 @@ internal sealed class SimulatedRings
 
     public ShopTruth Truth => _shop.Truth;
 
-    /// <summary>Lets the replicas decide every payment, in order.</summary>
+    /// <summary>Sends every payment to the replicas, in order.</summary>
     public async Task FeedAsync(FraudFixture fixture)
     {
         var stores = new[] { fixture.First, fixture.Second }
@@ -65,7 +67,7 @@ internal sealed class SimulatedRings
         }
     }
 
-    /// <summary>What came of it.</summary>
+    /// <summary>Returns the detection results.</summary>
     public async Task<RingFigures> MeasureAsync(string connectionString)
     {
         const string Sql = """
@@ -149,12 +151,12 @@ internal sealed class SimulatedRings
     }
 }
 
-/// <summary>What came of a ring.</summary>
-/// <param name="Ring">Its name in the truth.</param>
-/// <param name="Accounts">How many.</param>
+/// <summary>The detection result for one ring.</summary>
+/// <param name="Ring">The ring's name in the ground truth.</param>
+/// <param name="Accounts">The number of accounts.</param>
 /// <param name="FirstAlerted">The first account with an alert; 0 if none.</param>
-/// <param name="Alerts">Alerts that its payments are in at the end.</param>
-/// <param name="IsCampaign">Whether they are all of a ring.</param>
+/// <param name="Alerts">The number of alerts that contain its payments at the end.</param>
+/// <param name="IsCampaign">Whether all those alerts are ring alerts.</param>
 /// <param name="ThirdIsAlerted">Whether a payment of the third account was alerted.</param>
 internal sealed record RingOutcome(
     string Ring, int Accounts, int FirstAlerted, int Alerts, bool IsCampaign, bool ThirdIsAlerted)
@@ -162,7 +164,7 @@ internal sealed record RingOutcome(
     public bool IsRight => Alerts == 1 && IsCampaign && FirstAlerted is > 0 and <= 3 && ThirdIsAlerted;
 }
 
-/// <summary>What came of all.</summary>
+/// <summary>The detection results for all rings.</summary>
 internal sealed record RingFigures
 {
     public required IReadOnlyList<RingOutcome> Rings { get; init; }
@@ -181,7 +183,7 @@ internal sealed record RingFigures
 
     public required int Payments { get; init; }
 
-    /// <summary>Share of the payments in campaigns' alerts that are fraud; 0 without any.</summary>
+    /// <summary>Gets the share of payments in campaign alerts that are fraudulent, or 0 if there are none.</summary>
     public double Precision => CampaignPayments == 0 ? 0 : (double)FraudulentCampaignPayments / CampaignPayments;
 
     public override string ToString() =>

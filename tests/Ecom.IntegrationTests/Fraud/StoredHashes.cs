@@ -3,11 +3,11 @@ using StackExchange.Redis;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>What fraud holds in Redis, field by field.</summary>
+/// <summary>Reads fraud's state in Redis, field by field.</summary>
 internal static class StoredHashes
 {
-    // Every stored hash of a generation but that of the shop, which has each payment meanwhile too, and the note on
-    // pruning, which differs with the order of arrival.
+    // Reads every hash of a generation, except the shop's hash, which changes with each payment, and the pruning
+    // marker, which depends on the order of arrival.
     public static async Task<Dictionary<string, SortedDictionary<string, string>>> ReadAsync(
         IConnectionMultiplexer redis, int generation)
     {

@@ -7,10 +7,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>
-/// A stream holds a connection: it shows that it lives, there are only so many, and none keeps the service from
-/// stopping.
-/// </summary>
+/// <summary>Event streams send heartbeats, are limited in number and do not block shutdown.</summary>
 public sealed class StreamLimitTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -40,7 +37,7 @@ public sealed class StreamLimitTests(Backends backends) : IClassFixture<Backends
         var rest = reader.ReadToEndAsync();
         var stopping = fraud.DisposeAsync().AsTask();
 
-        // It ends in order: one that is cut off could not be read to its end.
+        // The stream ends gracefully. An aborted stream could not be read to its end.
         Assert.Equal("", (await rest.WaitAsync(TimeSpan.FromMinutes(3))).Trim());
         await stopping.WaitAsync(TimeSpan.FromMinutes(3));
     }

@@ -9,8 +9,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Ecom.IntegrationTests.Fraud;
 
 /// <summary>
-/// The fraud team at its queue: takes what is there and remembers it. Nothing is given back, which would change the
-/// order, and end at the queue's limit of deliveries.
+/// Consumes and records the fraud team's queue. Nothing is requeued, because that would change the order and eventually
+/// reach the delivery limit.
 /// </summary>
 internal sealed class TeamQueue : IDisposable
 {
@@ -19,8 +19,8 @@ internal sealed class TeamQueue : IDisposable
 
     /// <summary>Waits until a service that has just started has declared the queue.</summary>
     /// <remarks>
-    /// The broker shows a quorum queue before it runs, and closes the connection of whoever reads it then. The service
-    /// binds it only once it runs.
+    /// The broker lists a quorum queue before it is running, and closes any connection that reads it then. The service
+    /// binds the queue only once it is running.
     /// </remarks>
     public static Task UntilDeclaredAsync(Backends backends, ServiceHost host)
     {
@@ -28,8 +28,8 @@ internal sealed class TeamQueue : IDisposable
         return Eventually.BeTrueAsync(() => backends.IsBoundAsync(broker, AlertRelay.Exchange, AlertRelay.Queue));
     }
 
-    /// <summary>All that was ever there, in its order.</summary>
-    /// <param name="host">Any replica that lives.</param>
+    /// <summary>Returns every message received so far, in order.</summary>
+    /// <param name="host">Any running replica.</param>
     public async Task<IReadOnlyList<QueuedEvent>> ReadAsync(ServiceHost host)
     {
         await _taking.WaitAsync();

@@ -87,14 +87,14 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
             Arrival.Request,
             CancellationToken.None);
 
-        // The third one paid too long ago to tie.
+        // The third customer paid too long ago to be linked.
         Assert.Equal(3, decision.Vector["ring_customers_with_this"]);
         Assert.Equal(2, decision.Vector["ring_new_customers_7d_with_this"]);
         Assert.Equal(3, await connection.QuerySingleAsync<int>("select customers from rings"));
         Assert.Equal(4, await connection.QuerySingleAsync<int>("select count(*)::integer from ring_customers"));
     }
 
-    // As the release before windows and cases wrote it.
+    // Writes an alert as the release before windows and cases did.
     private static async Task<Guid> RaiseAsync(
         NpgsqlDataSource source, string paymentId, string state, bool isPublished)
     {

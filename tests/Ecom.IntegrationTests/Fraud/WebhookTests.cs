@@ -18,7 +18,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Receivers that take events, fail and hang.</summary>
+/// <summary>Tests webhook receivers that accept events, fail or hang.</summary>
 public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private readonly SetClock _clock = new(TimeProvider.System.GetUtcNow());
@@ -95,7 +95,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         var hung = await Eventually.ReadAsync(() => DeliveryAsync(hangs), one => one?["lastError"] is not null);
         Assert.Contains("within 10 seconds", (string)hung!["lastError"]!, StringComparison.Ordinal);
 
-        // Had the others waited for the one that hangs, it would have been tried as often as they were.
+        // If the others had waited for the hanging receiver, it would have as many attempts as they do.
         Assert.InRange((int)hung["attempts"]!, 1, 9);
 
         _isFailing = false;
@@ -113,7 +113,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     [Fact]
     public async Task A_receiver_is_called_while_another_is_still_waited_for()
     {
-        // A machine that stands still for the ten seconds of an attempt spoils a round.
+        // A round can fail if the machine stalls for the ten seconds of an attempt.
         var isAtOnce = false;
         for (var round = 0; round < 3 && !isAtOnce; round++)
         {
@@ -181,7 +181,8 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
         await _fraud.Services.GetRequiredService<DeliveryStore>().PruneSomeAsync(default);
         Assert.NotNull(await DeliveryAsync(webhook));
 
-        // The clock goes on, by less than a day in all: a pruning that ends only now puts the next off by an hour.
+        // Keep advancing the clock, by less than a day in total: a pruning that ends only now delays the next by an
+        // hour.
         _clock.Now += TimeSpan.FromDays(1);
         await Eventually.BeTrueAsync(async () =>
         {
@@ -222,7 +223,7 @@ public sealed class WebhookTests(Backends backends) : IClassFixture<Backends>, I
     {
         for (var i = 1; i <= 3; i++)
         {
-            // A ring counts who paid before: not who paid at the same instant.
+            // A ring counts only earlier payments, not those at the same instant.
             _clock.Now += TimeSpan.FromSeconds(1);
             (await _client.PostAsJsonAsync("/v1/assess", new
             {

@@ -34,7 +34,7 @@ public sealed class BackendsTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Services_connect_as_the_given_administrator_does()
     {
-        // A run that was cut off may have left its own.
+        // An aborted run may have left its own behind.
         var name = $"test_given_{Guid.NewGuid():n}";
         var role = new SchemaOwner(name, $"{name}_admin", "secret");
         await using var superuser = new NpgsqlConnection(backends.PostgresAdministrator);

@@ -80,7 +80,7 @@ public sealed class InstanceTests : IDisposable
         await Eventually.BeTrueAsync(
             () => Task.FromResult(new FileInfo(log + ".1") is { Exists: true, Length: > 1_000 }));
 
-        // What fits is what is judged: a moment later it may have been emptied again.
+        // Assert on the text that matched, because the log may be rotated again a moment later.
         var text = await Eventually.ReadAsync(() => File.ReadAllTextAsync(log), read => read.Length is > 0 and < 900);
         Assert.StartsWith("a line of the log\n", text, StringComparison.Ordinal);
         foreach (var name in new[] { LogRotation.Name, "talker" })

@@ -5,10 +5,10 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Infrastructure;
 
-/// <summary>A database as an older release left it.</summary>
+/// <summary>Creates a database as an older release left it.</summary>
 internal static class OldDatabase
 {
-    /// <summary>Runs a service's migrations up to one of them.</summary>
+    /// <summary>Runs a service's migrations up to a given one.</summary>
     /// <param name="last">Number of the last migration that runs, for example "003".</param>
     /// <param name="schema">Schema of the service.</param>
     /// <param name="service">The service.</param>

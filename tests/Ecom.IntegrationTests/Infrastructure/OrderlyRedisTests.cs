@@ -8,10 +8,10 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Infrastructure;
 
-/// <summary>A restart in order is no loss; one that may have lost something is.</summary>
+/// <summary>A graceful Redis restart keeps the epoch. A restart that may have lost data does not.</summary>
 public sealed class OrderlyRedisTests(Backends backends) : IClassFixture<Backends>
 {
-    // On a busy machine too a server that answers late is not one that is gone.
+    // On a busy machine, a slow server must not be treated as unavailable.
     private const string Patience = ",connectTimeout=60000,asyncTimeout=60000";
 
     [Fact]
@@ -30,14 +30,14 @@ public sealed class OrderlyRedisTests(Backends backends) : IClassFixture<Backend
             Assert.Equal(first, await EpochAsync(redis));
         }
 
-        // Opened once: what is written from now on may be missing after a crash.
+        // Once Redis is reopened, a crash may lose later writes.
         await redis.KillAsync();
         await redis.StartAsync();
         Assert.True(await orderly.TryOpenAsync());
         var afterCrash = await EpochAsync(redis);
         Assert.NotEqual(first, afterCrash);
 
-        // Not closed: nobody says that there was no writer.
+        // Redis was not closed, so there may still have been a writer.
         await redis.StopAsync();
         await redis.StartAsync();
         Assert.True(await orderly.TryOpenAsync());
@@ -85,7 +85,7 @@ public sealed class OrderlyRedisTests(Backends backends) : IClassFixture<Backend
         int BytesOnDisk() => redis.ReadFiles().Sum(file => file.Value.Length);
     }
 
-    // Whoever stops the system must get past it.
+    // Stopping the system must still succeed.
     [Fact]
     public async Task A_server_that_cannot_write_or_is_gone_is_reported_and_no_obstacle()
     {
@@ -95,7 +95,7 @@ public sealed class OrderlyRedisTests(Backends backends) : IClassFixture<Backend
         await using (var admin = await ConnectionMultiplexer.ConnectAsync(
             redis.Configuration + Patience + ",allowAdmin=true"))
         {
-            // Refuses every write, as a full disk does.
+            // Rejects every write, like a full disk.
             await admin.GetServers()[0].ConfigSetAsync("min-replicas-to-write", "1");
         }
 
@@ -107,7 +107,7 @@ public sealed class OrderlyRedisTests(Backends backends) : IClassFixture<Backend
         Assert.StartsWith("redis did not compact its file", Assert.Single(reported));
     }
 
-    // As decisions read it, in the batch of their values, and as the watch does.
+    // Reads the epoch both as decisions do, batched with their values, and as the monitor does.
     private static async Task<string> EpochAsync(OwnRedis redis)
     {
         await using var connection = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + Patience);

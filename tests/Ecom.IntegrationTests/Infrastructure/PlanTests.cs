@@ -13,19 +13,19 @@ using Xunit;
 namespace Ecom.IntegrationTests.Infrastructure;
 
 /// <summary>
-/// Tests of what the statements of a service read from full tables. The service is built and never started, so that
-/// nothing else asks its database meanwhile.
+/// The base class for tests of how many rows a service's queries read from large tables. The service is built but not
+/// started, so that nothing else queries its database.
 /// </summary>
-/// <param name="backends">Where the service gets its servers.</param>
+/// <param name="backends">Provides the servers.</param>
 /// <param name="schema">The service's schema, for example <c>feature_store</c>.</param>
 /// <param name="add">The service's Add method.</param>
 public abstract class PlanTests(Backends backends, string schema, Action<WebApplicationBuilder> add)
     : IClassFixture<Backends>, IAsyncLifetime
 {
-    /// <summary>Rows of a page.</summary>
+    /// <summary>The number of rows in a page.</summary>
     protected const int Page = 50;
 
-    /// <summary>What belongs to the rows of a page; far from all that there is.</summary>
+    /// <summary>The maximum number of rows that a query may read for one page, far fewer than a table has.</summary>
     protected const int Most = 20 * Page;
 
     private const int Usual = 20_000;
@@ -34,20 +34,22 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     private WebApplication _service = null!;
     private LentVirtualHost _broker = null!;
 
-    /// <summary>Rows of a table that grows: 20,000, or the multiple of it in <c>ECOM_TEST_PLAN_ROWS</c>.</summary>
+    /// <summary>
+    /// Gets the number of rows in a growing table: 20,000, or a multiple of it set by <c>ECOM_TEST_PLAN_ROWS</c>.
+    /// </summary>
     protected static int Many { get; } = int.Parse(
         Environment.GetEnvironmentVariable("ECOM_TEST_PLAN_ROWS") ?? $"{Usual}", CultureInfo.InvariantCulture);
 
-    /// <summary>One row in so many is of a kind that does not grow with history, such as what is open.</summary>
+    /// <summary>Gets the spacing of rows whose number does not grow with history, such as open items.</summary>
     protected static int Rare => Many / 20;
 
-    /// <summary>Tells the plans of what runs on <see cref="Database"/>.</summary>
+    /// <summary>Gets the log of query plans executed on <see cref="Database"/>.</summary>
     protected PlanLog Plans { get; } = new();
 
     /// <summary>The service's database.</summary>
     protected NpgsqlDataSource Database { get; private set; } = null!;
 
-    /// <summary>How the service itself connects.</summary>
+    /// <summary>Gets the service's own connection string.</summary>
     protected string ConnectionString => _service.Configuration.GetConnectionString("Postgres")!;
 
     /// <summary>The service's clock.</summary>
@@ -61,7 +63,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     {
         _broker = await backends.BorrowVirtualHostAsync("plans");
 
-        // Without triggers and checks of foreign keys, which take their time for each row.
+        // Disables triggers and foreign key checks, which are slow for each row.
         var database = await backends.CreateFilledDatabaseAsync(
             schema, $"set session_replication_role = replica; {Fill}; analyze;");
         Database = Plans.Connect(database.AdministratorConnectionString, database.Schema);
@@ -88,7 +90,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
         await Database.DisposeAsync();
         Plans.Dispose();
 
-        // Each test has a copy of its own: large ones must not pile up until the class is done.
+        // Each test has its own copy, and large copies must not accumulate until the class finishes.
         if (Many > Usual)
         {
             var name = new NpgsqlConnectionStringBuilder(Database.ConnectionString).Database!;
@@ -98,7 +100,7 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
         Assert.True(_costly.Count == 0, string.Join('\n', _costly));
     }
 
-    /// <summary>A part of the service.</summary>
+    /// <summary>Resolves a component of the service.</summary>
     protected T Get<T>()
         where T : notnull => _service.Services.GetRequiredService<T>();
 
@@ -110,8 +112,8 @@ public abstract class PlanTests(Backends backends, string schema, Action<WebAppl
     }
 
     /// <summary>
-    /// Fails the test if a statement reads or sorts much more than a page. It fails at its end and names all such
-    /// statements, since filling large tables again takes minutes.
+    /// Fails the test if a statement reads or sorts much more than a page. All such statements are reported together at
+    /// the end of the test, because refilling large tables takes minutes.
     /// </summary>
     protected async Task AssertCheapAsync<TStore>(
         Func<TStore, Task> read, [CallerArgumentExpression(nameof(read))] string what = "", int most = Most)

@@ -93,7 +93,7 @@ public sealed class PrivateInfrastructureTests : IAsyncLifetime
         }
     }
 
-    // A pid file whose number now belongs to somebody else (here: this test), and an initdb that was cut off.
+    // Leaves a pid file whose id now belongs to another process (this test), and an interrupted initdb.
     private async Task LeaveTracesOfOtherCrashesAsync()
     {
         var data = Path.Combine(_instance.Root, PostgresServer.Name, "data");

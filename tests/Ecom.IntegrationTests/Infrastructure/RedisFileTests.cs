@@ -11,13 +11,13 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Infrastructure;
 
-/// <summary>Redis starts with what a crash left of its file, and never executes half a transaction.</summary>
+/// <summary>Redis starts from a file that a crash truncated, and never executes half a transaction.</summary>
 public sealed class RedisFileTests(Backends backends) : IClassFixture<Backends>
 {
     private const string Options = ",allowAdmin=true,connectTimeout=60000,asyncTimeout=60000";
     private const string Commands = "appendonly.aof.1.incr.aof";
 
-    // Given this file alone, Redis' checker would take it for a manifest, since a line starts with "file".
+    // Given only this file, Redis' checker would mistake it for a manifest, because a line starts with "file".
     private const string Whole = "*3\r\n$3\r\nSET\r\n$4\r\nkept\r\n$5\r\nfiled\r\n";
     private const string Half = "*1\r\n$5\r\nMULTI\r\n*2\r\n$4\r\nINCR\r\n$4\r\nhalf\r\n*2\r\n$4\r\nIN";
 

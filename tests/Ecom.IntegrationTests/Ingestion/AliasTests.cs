@@ -2,7 +2,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>An alias gives a customer the history of a browser, and of nobody else.</summary>
+/// <summary>An alias gives a customer the history of a browser, never that of another customer.</summary>
 public sealed class AliasTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Theory]

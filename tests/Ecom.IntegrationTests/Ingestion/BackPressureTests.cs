@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>Too much is refused at once, with the time after which to come again, and holds nothing.</summary>
+/// <summary>Excess requests are rejected immediately with a retry time, and hold no resources.</summary>
 public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private const string Key = "a key with a limit";
@@ -22,7 +22,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         using var client = new HttpClient { BaseAddress = alone.Service.Address };
         client.DefaultRequestHeaders.Add("X-Api-Key", Key);
 
-        // Together: one after the other, a slow machine may send no more than the key may.
+        // Send concurrently: sequential requests on a slow machine may stay within the limit.
         var answers = new List<HttpResponseMessage>();
         while (answers.All(answer => answer.StatusCode == HttpStatusCode.Accepted))
         {
@@ -52,7 +52,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         await alone.SendAsync(IngestionFixture.View("warm"));
         await using var stall = await alone.StallAsync();
 
-        // One is being written, two wait; a group may have taken more than one, but no more than waited.
+        // One is being written and two are queued. A batch may have taken more than one, but no more than were queued.
         var first = alone.SendAsync(IngestionFixture.View("first"));
         await alone.HeldUpAsync();
         Task<Reply>[] others =
@@ -184,7 +184,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         Assert.Equal(detail, reply.Body.GetProperty("detail").GetString());
     }
 
-    // The first so many answers, while the other requests still wait.
+    // Returns the first responses while the other requests are still pending.
     private static async Task<List<Task<Reply>>> FirstAsync(Task<Reply>[] sent, int count)
     {
         await Eventually.ReadAsync(
@@ -212,7 +212,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         return socket;
     }
 
-    // A connection that the service serves; again while that of an earlier request is not over there yet.
+    // Opens a connection that the service accepts, retrying while an earlier connection is still counted.
     private static async Task<Socket> EstablishAsync(ServiceHost service)
     {
         while (true)
@@ -238,7 +238,8 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         return socket;
     }
 
-    // A request of 90,000 bytes that is let in and does not go on; again, if it was over before another one met it.
+    // Starts a request of 90,000 bytes that is admitted and then stalls. Retries if it ended before another request
+    // overlapped it.
     private static async Task<Socket> HoldAsync(Alone alone)
     {
         for (var attempt = 1; ; attempt++)
@@ -271,7 +272,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
         }
     }
 
-    /// <summary>A service with a database of its own.</summary>
+    /// <summary>A service with its own database.</summary>
     private sealed class Alone(ServiceHost service, NpgsqlDataSource database) : IAsyncDisposable
     {
         public ServiceHost Service => service;
@@ -284,7 +285,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
             return await connection.ExecuteScalarAsync<long>($"select count(*) from {table}");
         }
 
-        /// <summary>Lets no group be written until it is ended.</summary>
+        /// <summary>Blocks all writes until the stall is ended.</summary>
         public async Task<Stall> StallAsync()
         {
             var connection = await database.OpenConnectionAsync();
@@ -293,7 +294,7 @@ public sealed class BackPressureTests(IngestionFixture ingestion) : IClassFixtur
             return new Stall(connection, transaction);
         }
 
-        /// <summary>Waits until a group is being written and stands before the stall.</summary>
+        /// <summary>Waits until the stall blocks a write.</summary>
         public Task HeldUpAsync() => Eventually.BeTrueAsync(async () =>
         {
             await using var connection = await database.OpenConnectionAsync();

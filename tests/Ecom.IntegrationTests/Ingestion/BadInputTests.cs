@@ -3,9 +3,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>
-/// What storefronts get wrong: each has its status and problem details, and harms nothing else.
-/// </summary>
+/// <summary>Each kind of invalid input gets its own status and problem details, and affects nothing else.</summary>
 public sealed class BadInputTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Theory]

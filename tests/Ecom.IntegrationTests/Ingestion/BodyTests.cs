@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>Bodies that are compressed, cut off, too large, or in another encoding.</summary>
+/// <summary>Tests bodies that are compressed, truncated, too large or in another encoding.</summary>
 public sealed class BodyTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private const string Key = "test-ingest";
@@ -41,7 +41,7 @@ public sealed class BodyTests(IngestionFixture ingestion) : IClassFixture<Ingest
         var bomb = Bomb(megabytes: 512);
         var request = Batch("", "gzip") with { User = user };
         await request.ToAsync(ingestion.Service, Bomb(megabytes: 2));
-        // Other tests allocate in the same process: the least of some tries is this request's own.
+        // Other tests allocate in the same process, so use the minimum of several attempts.
         await Eventually.ReadAsync(
             async () =>
             {

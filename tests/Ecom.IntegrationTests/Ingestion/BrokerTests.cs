@@ -161,7 +161,7 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
 
         await IngestionFixture.SendAsync(service, "/v1/track", IngestionFixture.View("stalled"));
 
-        // Only after two minutes without a heartbeat would the broker close the connection itself.
+        // The broker would close the connection itself only after two minutes without a heartbeat.
         await Eventually.BeTrueAsync(() => Task.FromResult(proxy.HasStalled));
         await Eventually.BeTrueAsync(() => Task.FromResult(!received.IsEmpty), seconds: 90);
         await bus.StopAsync();
@@ -173,7 +173,7 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
         var database = await ingestion.CreateDatabaseAsync();
         await using var service = await ingestion.StartOnAsync(database);
 
-        // The first may be found by the look at the start.
+        // The first row may be found by the poll at startup.
         for (var round = 0; round < 2; round++)
         {
             await WriteOutboxAsync(database, 3);
@@ -240,7 +240,7 @@ public sealed class BrokerTests(IngestionFixture ingestion, BrokerFixture fixtur
         (await IngestionFixture.GetAsync(service, "/v1/summary", "ops"))
             .GetProperty("outbox").GetProperty("rows").GetInt64();
 
-    // Rows as the service writes them, each a message of its own: what minutes of traffic leave behind.
+    // Writes outbox rows as the service does, one message each, to simulate minutes of traffic.
     private static async Task<Guid[]> MultiplyAsync(NpgsqlDataSource database, int messages)
     {
         const string Sql = """

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>What an event leaves out is taken from earlier events.</summary>
+/// <summary>Fields that an event omits are completed from earlier events.</summary>
 public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private const string Order = """
@@ -202,7 +202,7 @@ public sealed class CompletedEventTests(IngestionFixture ingestion) : IClassFixt
     private static string? Status(Reply reply) =>
         reply.Body.GetProperty("result").GetProperty("status").GetString();
 
-    // Products come with a comma before them.
+    // A non-empty products argument must start with a comma.
     private static string Refund(string messageId, string orderId, string products, string more = "") => $$"""
         {"type":"track","event":"Order Refunded","messageId":"{{messageId}}","userId":"u",
          "properties":{ {{more}} "order_id":"{{orderId}}","products":[{{products.TrimStart(',')}}]} }

@@ -180,7 +180,7 @@ public sealed class ConsentTests(IngestionFixture ingestion) : IClassFixture<Ing
     private static string Event(string customer, string fields) =>
         $"{{'userId':'{customer}',{fields}}}".Replace('\'', '"');
 
-    // Sorted as consumers decide: the one that counts comes first.
+    // Sorted by the consumers' precedence, so the effective consent comes first.
     private static async Task<Consent[]> ReadPublishedAsync(NpgsqlDataSource database, string customer)
     {
         await using var connection = await database.OpenConnectionAsync();

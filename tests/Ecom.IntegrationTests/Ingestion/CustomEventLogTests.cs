@@ -7,7 +7,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>Events of the shop's own in log, counts and search.</summary>
+/// <summary>Tests custom events in the log, counts and search.</summary>
 public sealed class CustomEventLogTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
@@ -41,7 +41,7 @@ public sealed class CustomEventLogTests(IngestionFixture ingestion) : IClassFixt
         await ingestion.SendAsync("/v1/batch", IngestionFixture.Batch(
             Custom("log-1", "Chat Opened", "log-customer", "{}"), IngestionFixture.View("log-2", "log-customer")));
 
-        // A transaction of any service on the server holds the log back.
+        // An open transaction of any service on the server delays the visible end of the log.
         var all = await Eventually.ReadAsync(
             () => ingestion.GetAsync("/v1/log?customEvents=true&limit=10000", "read"),
             log => log.GetRawText().Contains("Chat Opened", StringComparison.Ordinal));

@@ -8,8 +8,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Ingestion;
 
 /// <summary>
-/// A PostgreSQL that does not take writes: 503 that says why, no verdict that is not on disk, and afterwards everything
-/// goes on without a restart, nothing lost and nothing doubled.
+/// When PostgreSQL rejects writes, the service returns 503 with the reason and acknowledges nothing that is not stored.
+/// It then recovers without a restart, losses or duplicates.
 /// </summary>
 public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends backends)
     : IClassFixture<IngestionFixture>, IClassFixture<Backends>
@@ -41,7 +41,7 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
         Assert.Equal("accepted", await alone.StatusAsync("a"));
         var name = new NpgsqlConnectionStringBuilder(database.ConnectionString).Database;
 
-        // The setting of a database holds for sessions that begin later: those of now are ended.
+        // A database setting applies only to new sessions, so end the current ones.
         await alone.ExecuteAsync($"alter database \"{name}\" set default_transaction_read_only = on");
         await alone.EndSessionsAsync();
         await alone.RefusesAsync("a", "PostgreSQL is read-only");
@@ -78,7 +78,7 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
         Assert.Equal("accepted", await alone.StatusAsync("a"));
         var name = new NpgsqlConnectionStringBuilder(database.ConnectionString).Database;
 
-        // Not of the role: the databases of other tests have the same one.
+        // Limit the database, not the role, which the databases of other tests share.
         await alone.ExecuteAsync($"alter database \"{name}\" connection limit 0");
         await alone.EndSessionsAsync();
         await alone.RefusesAsync("a", "PostgreSQL has no connection left");
@@ -161,7 +161,7 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
     private async Task<Alone> StartAsync(TestDatabase database, TimeProvider? clock = null) =>
         new(await ingestion.StartOnAsync(database, clock), database);
 
-    /// <summary>A service with a database of its own.</summary>
+    /// <summary>A service with its own database.</summary>
     private sealed class Alone(ServiceHost service, TestDatabase database) : IAsyncDisposable
     {
         public Task<Reply> SendAsync(string json) => IngestionFixture.SendAsync(service, "/v1/batch", json);
@@ -172,8 +172,8 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
         public Task RefusesAsync(string messageId, string title) =>
             RefusesManyAsync(IngestionFixture.Batch(IngestionFixture.View(messageId)), title);
 
-        // The first answers may still tell of the sessions that were ended, or come before the server's sessions have
-        // read a changed setting (it signals them and does not wait).
+        // The first responses may still report the terminated sessions, or arrive before the sessions have read a
+        // changed setting, because the server signals them without waiting.
         public async Task RefusesManyAsync(string json, string title)
         {
             var reply = await Eventually.ReadAsync(
@@ -182,7 +182,9 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
             AssertRefused(reply, title);
         }
 
-        /// <summary>"a" was accepted before and is there once; "b" was refused and is taken now, once.</summary>
+        /// <summary>
+        /// Asserts that "a", accepted earlier, is stored once, and that "b", rejected earlier, is now accepted once.
+        /// </summary>
         public async Task TakesAgainAsync()
         {
             Assert.Equal("duplicate", await TakenAsync("a"));
@@ -195,7 +197,7 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
             Assert.Equal(2, await connection.ExecuteScalarAsync<long>(Accepted));
         }
 
-        // One session may still refuse when another one takes writes already.
+        // One session may still reject writes when another already accepts them.
         private async Task<string> TakenAsync(string messageId) => (await Eventually.ReadAsync(
             () => SendAsync(IngestionFixture.Batch(IngestionFixture.View(messageId))),
             reply => reply.Status == 202)).StatusOf(0);
@@ -241,8 +243,8 @@ public sealed class DatabaseStateTests(IngestionFixture ingestion, Backends back
     }
 
     /// <summary>
-    /// A file system of one megabyte below a table: a disk that is really full. Where the machine does not let us mount
-    /// one, a trigger raises what PostgreSQL would.
+    /// Puts a table on a one-megabyte file system to get a really full disk. If mounting is not permitted, a trigger
+    /// raises the same error instead.
     /// </summary>
     private sealed class SmallDisk(TestDatabase database, string table, string? path) : IAsyncDisposable
     {

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>Whoever generates a client from the OpenAPI document gets types for events.</summary>
+/// <summary>A client generated from the OpenAPI document has types for events.</summary>
 public sealed class EventSchemaTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Theory]

@@ -19,7 +19,7 @@ public sealed class FollowedEventsTests(IngestionFixture ingestion) : IClassFixt
         await using var _ = service;
         await using var __ = database;
 
-        // One that passes no trace on by itself, as browsers do.
+        // A client that does not propagate traces, like a browser.
         using var client = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });
         client.DefaultRequestHeaders.Add("X-Api-Key", ServiceHost.KeyOf(Scopes.Ingest));
         var events = Enumerable.Range(0, Sent).Select(i => IngestionFixture.View($"followed-{i}"));

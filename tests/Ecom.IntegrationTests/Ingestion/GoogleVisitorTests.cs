@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>What Google's protocol says of a visitor is kept as from other senders, or named in the verdict.</summary>
+/// <summary>
+/// Visitor data in Google's protocol is stored as for other senders, or reported as ignored in the result.
+/// </summary>
 public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private const string Hash = "71d4f55f72fa128dfb468a1a3901507c804b74316488744d769d7f4b16696476";
@@ -118,7 +120,7 @@ public sealed class GoogleVisitorTests(IngestionFixture ingestion) : IClassFixtu
 
     private static string? TextOf(JsonElement parent, string name) => parent.GetProperty(name).GetString();
 
-    // Returns what the verdicts name as ignored.
+    // Returns the fields that the results report as ignored.
     private async Task<string[]> SendAsync(string fields)
     {
         var reply = await new SentRequest("/mp/collect?api_secret=test-ingest", $"{{{fields}}}")

@@ -28,7 +28,7 @@ public sealed class GroupTraceTests(IngestionFixture ingestion) : IClassFixture<
             groups.SelectMany(group => group.Links).Select(link => $"{link.Context.TraceId}"),
             strict: true);
 
-        // They gather while the first waits for the table.
+        // Requests accumulate while the first one waits for the table.
         async Task<ActivityTraceId[]> SendTogetherAsync()
         {
             await using var connection = await ingestion.Database.OpenConnectionAsync();
@@ -39,7 +39,7 @@ public sealed class GroupTraceTests(IngestionFixture ingestion) : IClassFixture<
             await transaction.CommitAsync();
             var sent = await sending;
 
-            // One writer: the groups before this one have ended.
+            // There is a single writer, so all earlier batches have completed.
             await SendAsync();
             return sent;
         }

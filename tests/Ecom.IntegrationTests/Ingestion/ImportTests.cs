@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>A shop's exports through the real service.</summary>
+/// <summary>Imports a shop's export files through the real service.</summary>
 public sealed class ImportTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private const string Orders = """

@@ -13,7 +13,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>The ingestion service with a database and a virtual host of its own.</summary>
+/// <summary>Runs the ingestion service with its own database and virtual host.</summary>
 public sealed class IngestionFixture : IAsyncLifetime
 {
     private readonly Backends _backends = new();
@@ -55,12 +55,12 @@ public sealed class IngestionFixture : IAsyncLifetime
         return (await StartAsync(database, null, more, clock), NpgsqlDataSource.Create(database.ConnectionString));
     }
 
-    /// <summary>Starts the service on a database that is given.</summary>
+    /// <summary>Starts the service on the given database.</summary>
     public Task<ServiceHost> StartOnAsync(
         TestDatabase database, TimeProvider? clock = null, params (string Key, string Value)[] more) =>
         StartAsync(database, null, more, clock);
 
-    /// <summary>A database for the service on the shared server.</summary>
+    /// <summary>Creates a database for the service on the shared server.</summary>
     public Task<TestDatabase> CreateDatabaseAsync() => _backends.CreateDatabaseAsync("ingestion");
 
     private Task<ServiceHost> StartAsync(
@@ -86,8 +86,11 @@ public sealed class IngestionFixture : IAsyncLifetime
             configuration);
     }
 
-    /// <summary>Makes the days of the log from today on, for rows that a test writes itself.</summary>
-    /// <remarks>All that the job makes: it would wait for a test's open transaction, and all writers for it.</remarks>
+    /// <summary>Creates the log's daily partitions from today on, for rows that a test inserts directly.</summary>
+    /// <remarks>
+    /// Creates all that the job would. Otherwise the job would wait for a test's open transaction and block all
+    /// writers.
+    /// </remarks>
     public static async Task MakeDaysAsync(ServiceHost service)
     {
         var partitions = service.Services.GetRequiredService<EventPartitions>();
@@ -153,7 +156,7 @@ public sealed class IngestionFixture : IAsyncLifetime
     public static string Batch(params string[] events) => $$"""{"batch":[{{string.Join(',', events)}}] }""";
 }
 
-/// <summary>An answer of the service.</summary>
+/// <summary>A response of the service.</summary>
 public sealed record Reply(int Status, string? MediaType, HttpResponseHeaders Headers, JsonElement Body)
 {
     public JsonElement Result(int index) => Body.GetProperty("results")[index];

@@ -13,13 +13,12 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>
-/// Pages of the log, of rejections and of the failed messages that every service keeps cost what they give.
-/// </summary>
+/// <summary>The cost of a page of the log, rejections or failed messages does not depend on the table size.</summary>
 public sealed class IngestionPlanTests(Backends backends)
     : PlanTests(backends, "ingestion", builder => builder.AddIngestion())
 {
-    // Two days of events. The newest tenth of the failed messages waits; twenty rows of each table are rare or old.
+    // Two days of events. The newest tenth of the failed messages is pending. Twenty rows of each table are rare or
+    // old.
     protected override string Fill => $$"""
         create table events_old partition of events for values from (minvalue) to (current_date);
         create table events_new partition of events for values from (current_date) to (maxvalue);
@@ -64,7 +63,7 @@ public sealed class IngestionPlanTests(Backends backends)
         await AssertCheapAsync<RecentEvents>(events => events.ReadNamedAsync("Rare", Page, default));
         await AssertCheapAsync<RecentEvents>(events => events.ReadNamedAsync("Usual", Page, default));
 
-        // A kind is looked for among the newest 10,000.
+        // A search by kind scans the newest 10,000 events.
         await AssertCheapAsync<RecentEvents>(events => events.ReadKindAsync("None", Page, default), most: 10_001);
     }
 
@@ -140,7 +139,7 @@ public sealed class IngestionPlanTests(Backends backends)
                 await AssertCheapAsync<RejectionStore>(store => store.ListAsync(name, before, Page, default));
                 foreach (var state in new[] { null, "parked", "replayed", "discarded" })
                 {
-                    // The way to the replayed ones may lead past those that wait, but not past older ones.
+                    // Finding replayed messages may scan the pending ones, but not older ones.
                     var most = state == "replayed" ? (Many / 10) + Most : Most;
                     var filter = new ParkedFilter(name, null, state);
                     await AssertCheapAsync<ParkedMessages>(
@@ -166,11 +165,11 @@ public sealed class IngestionPlanTests(Backends backends)
         await AssertCheapAsync<LogRetention>(
             async old => Assert.Equal(20, await old.PruneRejectionsAsync(before, default)));
 
-        // What 256 pages hold.
+        // The number of rows in 256 pages.
         await AssertCheapAsync<LogRetention>(old => old.PruneKeysAsync("order_keys", before, default), most: 9_000);
     }
 
-    // What a group with many aliases and the refund of a whole order asks the log.
+    // Runs the log queries of a batch with many aliases and a full refund.
     private static async Task LookUpAsync(NpgsqlConnection connection)
     {
         var read = new ReadEvent

@@ -3,12 +3,14 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>Requests as the libraries of Segment and RudderStack send them with address and key alone.</summary>
+/// <summary>
+/// Tests requests as the Segment and RudderStack libraries send them when configured with only an address and a key.
+/// </summary>
 public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private const string Key = "test-ingest";
 
-    /// <summary>One event in each library's way, with the status that the library takes for success.</summary>
+    /// <summary>Gets one event in each library's format, with the status that the library treats as success.</summary>
     public static TheoryData<string, SentRequest> Libraries { get; } = new()
     {
         { "python-2", new SentRequest("/v1/batch", Batch("python-2", withKey: true)) { Compression = "gzip" } },
@@ -245,7 +247,7 @@ public sealed class LibraryTests(IngestionFixture ingestion) : IClassFixture<Ing
          {{(withKey ? $",\"writeKey\":\"{Key}\"" : "")}} }
         """;
 
-    // .NET's libraries write what is absent as null, and local times with seven decimals.
+    // The .NET libraries write missing values as null, and local times with seven decimals.
     private static string DotNetBatch(string messageId) => $$"""
         {"batch":[{"type":"track","event":"Product Viewed","messageId":"{{messageId}}","userId":"u","anonymousId":null,
           "properties":{"product_id":"p"},"timestamp":"2026-03-01T11:00:00.1234567+01:00","sentAt":null,

@@ -10,7 +10,7 @@ public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFix
     [Fact]
     public async Task A_log_of_a_server_that_had_counted_further_is_read_at_once_and_goes_on_behind_its_cursors()
     {
-        // Ids of transactions that this server has not reached are what a dump of another one leaves.
+        // A dump of another server can contain transaction ids that this server has not reached.
         const string Move = """
             update events set transaction_id = (transaction_id::text::bigint + 1000000000)::text::xid8;
             update order_keys set transaction_id = (transaction_id::text::bigint + 1000000000)::text::xid8;
@@ -39,7 +39,7 @@ public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFix
         Assert.Equal(["new-1", "new-2"], products);
         Assert.Empty((await ReadAsync(again, end)).Products);
 
-        // A reader had gone on after the dump was taken.
+        // A reader had continued after the dump was taken.
         Assert.Equal(["new-1", "new-2"], (await ReadAsync(again, "5000000000-7")).Products);
     }
 
@@ -56,7 +56,7 @@ public sealed class LogContinuationTests(IngestionFixture ingestion) : IClassFix
     private static async Task<(string[] Products, string? Next)> ReadAsync(
         ServiceHost service, string? after)
     {
-        // Transactions of other tests on the same server hold the end of the log back while they run.
+        // Open transactions of other tests on the same server delay the visible end of the log.
         var page = await Eventually.ReadAsync(
             () => IngestionFixture.GetAsync(service, $"/v1/log?after={after}", "read"),
             answer => answer.GetProperty("caughtUp").GetBoolean());

@@ -43,7 +43,7 @@ public sealed class LogFilterTests(IngestionFixture ingestion) : IClassFixture<I
         Assert.Contains("ProductViewed", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
-    // An interaction by its product, anything else by its type.
+    // Names an interaction by its product, and anything else by its type.
     private static IEnumerable<(Guid Message, string? Name)> EventsOf(JsonElement log) =>
         log.GetProperty("messages").EnumerateArray().SelectMany(
             message => message.GetProperty("body").TryGetProperty("interactions", out var many)

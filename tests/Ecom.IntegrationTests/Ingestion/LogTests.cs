@@ -74,7 +74,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
             }
         });
 
-        // Two replicas write at once, and a third writer holds its rows back while later ones commit.
+        // Two replicas write concurrently, and a third writer keeps its transaction open while later ones commit.
         await using var slow = await ingestion.Database.OpenConnectionAsync();
         await using var held = await slow.BeginTransactionAsync();
         await slow.ExecuteAsync("""
@@ -89,7 +89,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
             IngestionFixture.Batch(
                 [.. Enumerable.Range(0, 10).Select(j => IngestionFixture.View($"race-{i}-{j}"))]))));
 
-        // Enough pages for a reader that ignored the open transaction to get past it.
+        // Enough pages that a reader that ignored the open transaction would skip it.
         var target = pages + 2;
         await Eventually.BeTrueAsync(() => pages >= target);
         await held.CommitAsync();

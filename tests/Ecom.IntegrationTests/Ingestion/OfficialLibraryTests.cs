@@ -13,7 +13,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>The libraries that Segment and RudderStack publish, with nothing set but address and key.</summary>
+/// <summary>Tests the official Segment and RudderStack libraries, configured with only an address and a key.</summary>
 public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>, IAsyncLifetime
 {
     private static readonly string _folder = Path.Combine(Repository.Root, "tests", "libraries");
@@ -24,7 +24,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
             .AsArray().GetValues<string>(),
     ];
 
-    // The key of a page may not send them.
+    // A browser key may not send these events.
     private static readonly string[] _ofServers = ["Order Cancelled", "Order Completed", "Order Refunded"];
 
     private readonly KeyFile _keys = new KeyFile()
@@ -97,7 +97,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
         await using var browser = Open("rudderstack.html", transport);
         var calls = _spec.Length + 1;
 
-        // A beacon learns of no answer.
+        // A beacon gets no response.
         var failures = transport.Length == 0 ? _ofServers.Length : 0;
         await Eventually.ReadAsync(
             async () => (await ReadAsync("select kind from events union all select kind from rejections")).Count(),
@@ -121,7 +121,7 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
             Assert.Single(errors, error => error.Contains(one.MessageId, StringComparison.Ordinal)));
     }
 
-    // Scripts tell of each event in one line: what the library reported, the message id, and the name.
+    // The scripts print one line per event: the outcome that the library reported, the message id and the name.
     private static (string MessageId, string Name)[] Reported(string outcome, string[] reports) =>
         [.. reports.Select(line => line.Split(' ', 3)).Where(one => one[0] == outcome).Select(one => (one[1], one[2]))];
 

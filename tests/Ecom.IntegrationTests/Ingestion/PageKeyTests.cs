@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>Keys that stand in pages: from where they may be used, and what a stranger who reads one can do.</summary>
+/// <summary>
+/// Tests keys that are embedded in pages: which origins may use them, and what a stranger who copies one can do.
+/// </summary>
 public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>, IAsyncLifetime
 {
     private const string Page = "https://shop.example";
@@ -148,7 +150,7 @@ public sealed class PageKeyTests(IngestionFixture ingestion) : IClassFixture<Ing
     public async Task One_address_cannot_use_up_the_key_for_all()
     {
         Assert.Equal(200, (await From(Page, "busy", View("busy")).ToAsync(_service)).Status);
-        // Together: one after the other, a slow machine may send no more than the address may.
+        // Send concurrently: sequential requests on a slow machine may stay within the limit.
         await Eventually.BeTrueAsync(async () => (await Task.WhenAll(Enumerable.Range(0, 20).Select(
             i => From(Page, "busy", View($"busy-{i}")).ToAsync(_service)))).Any(reply => reply.Status == 429));
         Assert.Equal(200, (await From(Page, "browser", View("calm")).ToAsync(_service)).Status);

@@ -224,7 +224,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
     [Fact]
     public async Task Requests_that_come_together_share_transactions()
     {
-        // How many come together is up to the machine: without groups it would be 200 transactions each time.
+        // The batch size depends on the machine. Without batching there would always be 200 transactions.
         var time = 0;
         await Eventually.ReadAsync(
             async () =>

@@ -10,7 +10,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>What is old enough goes, what is not stays, and the answers are those that the pages promise.</summary>
+/// <summary>
+/// Data past its retention period is deleted, newer data stays, and the responses match the documentation.
+/// </summary>
 public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private static readonly DateTimeOffset _start = new(2026, 1, 1, 12, 0, 0, TimeSpan.Zero);
@@ -35,7 +37,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
         Assert.True(await alone.HasTableAsync("events_20260106"));
         Assert.Equal("accepted", await alone.SendAsync("today"));
 
-        // The log ends before the oldest transaction under way, be it of another database of the server.
+        // The log ends before the oldest open transaction, even one in another database on the server.
         await Eventually.ReadAsync(
             () => IngestionFixture.GetAsync(alone.Service, "/v1/log", "read"),
             log => log.GetProperty("messages").GetArrayLength() == 2);
@@ -213,7 +215,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
         return new Alone(service, database);
     }
 
-    /// <summary>A service with a database of its own.</summary>
+    /// <summary>A service with its own database.</summary>
     private sealed class Alone(ServiceHost service, NpgsqlDataSource database) : IAsyncDisposable
     {
         public ServiceHost Service => service;

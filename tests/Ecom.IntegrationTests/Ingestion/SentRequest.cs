@@ -6,7 +6,7 @@ using Ecom.Testing;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>A request as a library or a page sends it, byte by byte.</summary>
+/// <summary>A request exactly as a library or a page sends it.</summary>
 public sealed record SentRequest(string Path, string Body)
 {
     public string? ContentType { get; init; } = "application/json";
@@ -21,7 +21,7 @@ public sealed record SentRequest(string Path, string Body)
 
     public HttpMethod Method { get; init; } = HttpMethod.Post;
 
-    /// <summary>The body as it travels.</summary>
+    /// <summary>Gets the body as it is sent, after compression.</summary>
     public byte[] Bytes => Compression is null ? Encoding.UTF8.GetBytes(Body) : Compress(Body, Compression);
 
     public static string Basic(string key) => Convert.ToBase64String(Encoding.UTF8.GetBytes(key + ":"));

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>What is stated of the shop holds without a restart.</summary>
+/// <summary>Shop settings take effect without a restart.</summary>
 public sealed class ShopTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>, IDisposable
 {
     private const string Tea =

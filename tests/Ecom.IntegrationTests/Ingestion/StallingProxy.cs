@@ -4,8 +4,7 @@ using System.Net.Sockets;
 namespace Ecom.IntegrationTests.Ingestion;
 
 /// <summary>
-/// Stands in front of a server. The first connection that sends certain bytes stays open, but nothing more gets from it
-/// to the server.
+/// A TCP proxy. The first connection that sends certain bytes stays open, but nothing more is forwarded to the server.
 /// </summary>
 internal sealed class StallingProxy : IDisposable
 {

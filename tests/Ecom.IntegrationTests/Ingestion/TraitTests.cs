@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Ingestion;
 
-/// <summary>Traits of a customer are kept and exported, and named where they are not kept.</summary>
+/// <summary>Customer traits are stored and exported, and dropped ones are reported.</summary>
 public sealed class TraitTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
@@ -46,7 +46,7 @@ public sealed class TraitTests(IngestionFixture ingestion) : IClassFixture<Inges
             export.GetProperty("consents").EnumerateArray().Select(consent =>
                 (consent.GetProperty("purpose").GetString()!, consent.GetProperty("granted").GetBoolean())));
 
-        // The log ends before the oldest transaction under way, be it of another database of the server.
+        // The log ends before the oldest open transaction, even one in another database on the server.
         var log = await Eventually.ReadAsync(
             () => IngestionFixture.GetAsync(service, "/v1/log", "read"),
             log => log.GetProperty("messages").GetArrayLength() > 0);

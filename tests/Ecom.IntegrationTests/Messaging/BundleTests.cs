@@ -19,7 +19,7 @@ using PublishException = RabbitMQ.Client.Exceptions.PublishException;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>Forecasting, publishing orders to itself as ingestion would.</summary>
+/// <summary>Tests bundles with forecasting, which publishes orders to itself as ingestion would.</summary>
 public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private const string Queue = "forecasting-order-placed";
@@ -192,7 +192,8 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
         return Assert.Single(errors.GetProperty("items").EnumerateArray());
     }
 
-    // Until the queue is switched, what is marked as bundled reaches it too. The broker hands back what reaches none.
+    // Until the queue's binding is switched, it also gets messages marked as bundled. The broker returns unroutable
+    // messages.
     private Task AwaitSieveAsync() => Eventually.BeTrueAsync(async () =>
     {
         await using var channel = await Broker.OpenChannelAsync(default);
@@ -226,7 +227,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
         },
         orders => orders == count);
 
-    // How many orders each delivery held.
+    // Records the number of orders in each delivery.
     private sealed class Deliveries : IConsumeObserver
     {
         public ConcurrentQueue<int> Sizes { get; } = [];

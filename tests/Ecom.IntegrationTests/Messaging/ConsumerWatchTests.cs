@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>A queue that nobody reads any more is read again, mostly without a restart of the service.</summary>
+/// <summary>A queue that lost its consumers is consumed again, usually without a restart of the service.</summary>
 public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -23,7 +23,7 @@ public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backen
             await service.PublishAsync($"meanwhile-{time}");
             await Eventually.BeTrueAsync(async () => (await service.ReadEffectsAsync()).Length == 1 + time);
 
-            // Consumers that are gone again before the watch has seen them back would end the service.
+            // If the consumers were lost again before the monitor saw them recover, the service would stop.
             await service.WatchedAsync();
         }
     }

@@ -12,7 +12,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>A consumer whose database refuses writes tries again, loses nothing, and counts nothing twice.</summary>
+/// <summary>A consumer whose database rejects writes retries, and loses or duplicates nothing.</summary>
 public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
 {
     private const int Orders = 40;
@@ -24,7 +24,7 @@ public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
         await using var service = await StartAsync(database);
         var name = new NpgsqlConnectionStringBuilder(database.ConnectionString).Database;
 
-        // Committed first: whoever connects again before that may still write.
+        // Commit first, because a session that reconnects before that could still write.
         await ExecuteAsync(database, $"alter database \"{name}\" set default_transaction_read_only = on");
         await ExecuteAsync(database, """
             select pg_terminate_backend(pid) from pg_stat_activity

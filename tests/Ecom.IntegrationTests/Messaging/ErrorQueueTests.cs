@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>An error queue is the last place of a message: it drops nothing, in no version of RabbitMQ.</summary>
+/// <summary>An error queue never drops a message, in any version of RabbitMQ.</summary>
 public sealed class ErrorQueueTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly string _errors = FailureQueues.ErrorsOf(TrialService.Queue);

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>Parked messages are listed, replayed and discarded by people.</summary>
+/// <summary>Operators list, replay and discard parked messages.</summary>
 public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private TrialService? _service;

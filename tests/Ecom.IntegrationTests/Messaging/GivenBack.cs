@@ -3,10 +3,10 @@ using RabbitMQ.Client;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>A reader that cannot handle a message.</summary>
+/// <summary>Simulates a consumer that cannot handle a message.</summary>
 internal static class GivenBack
 {
-    /// <summary>Gives a message back more often than RabbitMQ 4 allows by default; fails if it is lost.</summary>
+    /// <summary>Requeues a message more often than RabbitMQ 4 allows by default, and fails if it is lost.</summary>
     public static async Task OftenAsync(IChannel channel, string queue)
     {
         for (var times = 0; times < 25; times++)

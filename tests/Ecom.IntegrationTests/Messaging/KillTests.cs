@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>A consumer's process is killed again and again while its messages fail and wait.</summary>
+/// <summary>Kills a consumer's process repeatedly while its messages fail and wait for retries.</summary>
 public sealed class KillTests(Backends backends) : IClassFixture<Backends>
 {
     private const int Orders = 100;
@@ -101,7 +101,7 @@ public sealed class KillTests(Backends backends) : IClassFixture<Backends>
         await connection.ExecuteAsync(sql);
     }
 
-    /// <summary>The real service in a process of its own, which ends without good-bye.</summary>
+    /// <summary>Runs the real service in its own process, so that it can be killed.</summary>
     private sealed class Forecasting : IDisposable
     {
         private const int LinesShown = 40;
@@ -148,7 +148,7 @@ public sealed class KillTests(Backends backends) : IClassFixture<Backends>
             _process.BeginOutputReadLine();
         }
 
-        // What the process holds goes back to the broker as after a crash.
+        // Unacknowledged messages return to the broker, as after a crash.
         public async Task KillAsync(int afterFailures)
         {
             await Eventually.ReadAsync(

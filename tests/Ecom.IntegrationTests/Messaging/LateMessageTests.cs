@@ -32,7 +32,7 @@ public sealed class LateMessageTests(Backends backends) : IClassFixture<Backends
         Assert.Equal(("slow", true), (waited.GetTagItem("ecom.kept"), waited.Duration >= slow));
         Assert.Equal(TrialService.Queue, waited.GetTagItem("messaging.destination.name"));
 
-        // Unless the machine stood still.
+        // Unless the machine stalled.
         Assert.DoesNotContain(await SpansAsync(quick), span => span.Duration < slow);
 
         async Task<ActivityTraceId> SendAsync(string order)

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>A service whose broker is down answers HTTP, and takes its messages when the broker is there.</summary>
+/// <summary>
+/// A service whose broker is down still serves HTTP, and consumes its messages once the broker is up.
+/// </summary>
 public sealed class NoBrokerTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>What waits in an outbox makes taking the first messages no dearer.</summary>
+/// <summary>The cost of claiming the first messages does not depend on the size of the outbox.</summary>
 public sealed class OutboxPlanTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private const int AtOnce = 64;
@@ -14,7 +14,7 @@ public sealed class OutboxPlanTests(IngestionFixture ingestion) : IClassFixture<
     [Fact]
     public async Task A_statement_planned_for_an_empty_outbox_reads_no_more_than_it_takes_from_a_full_one()
     {
-        // Never committed: the relay sees nothing of it.
+        // Never committed, so the relay does not see the rows.
         await using var connection = await ingestion.Database.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
         await connection.ExecuteAsync(OutboxRelay.ClaimSettings);

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>What wakes the relay of the outbox.</summary>
+/// <summary>Tests what wakes the outbox relay.</summary>
 public sealed class OutboxWakingTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(30);

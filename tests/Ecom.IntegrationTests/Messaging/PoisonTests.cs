@@ -53,7 +53,7 @@ public sealed class PoisonTests(Backends backends) : IClassFixture<Backends>, IA
             },
             text => text.Contains("\"errors\": 2", StringComparison.Ordinal)
                 && text.Contains("\"status\": \"ready\"", StringComparison.Ordinal));
-        // Health counts them in the broker too, from where they are moved into the list.
+        // Health also counts those that are still in the broker and not yet moved to the list.
         using var ops = _service!.CreateClient(Scopes.Ops);
         await Eventually.ReadAsync(
             () => ops.GetFromJsonAsync<JsonElement>("/v1/errors"),

@@ -12,7 +12,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>Feature store adds orders up, so one that counted twice would show.</summary>
+/// <summary>The feature store sums orders, so a duplicate would be visible.</summary>
 public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
 {
     private readonly Guid _bundleId = Guid.NewGuid();
@@ -22,7 +22,7 @@ public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFix
     {
         BundleItem[] items = [.. Enumerable.Range(0, 20).Select(Item)];
 
-        // What a replica leaves that dies in the middle: the messages of a bundle are not consumed in their order.
+        // Simulates a replica that crashed halfway. The messages of a bundle are not consumed in order.
         await DeliverAsync([.. items.Where((_, at) => at % 2 == 1)]);
         Assert.Equal((10, 10, 10), await CountOrdersAsync());
 

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>What fails comes again later by itself; what cannot succeed is parked.</summary>
+/// <summary>Failed messages are retried automatically, and those that cannot succeed are parked.</summary>
 public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -68,7 +68,7 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task A_message_that_waits_for_its_retry_shows_in_health_and_outlives_the_service()
     {
-        // So often that it still waits when the service has stopped, however long that takes.
+        // Enough retries that the message is still waiting when the service has stopped, however long that takes.
         await using var service = await TrialService.StartAsync(
             backends, null, [.. Enumerable.Repeat("00:00:05", 30)]);
         service.Script.Before = (_, _) => throw new InvalidOperationException("Not yet.");
@@ -157,7 +157,7 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
     public async Task A_restart_of_the_broker_loses_neither_retries_nor_errors()
     {
         var broker = await backends.StartOwnBrokerAsync();
-        // So often that it goes on until the broker is back, however long that takes.
+        // Enough retries to last until the broker is back, however long that takes.
         await using var service = await TrialService.StartAsync(
             backends, broker.Address, ["00:00:01", "00:00:02", .. Enumerable.Repeat("00:00:05", 30)]);
         var failing = true;
@@ -179,7 +179,7 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
 
         await Eventually.ReadAsync(service.ReadEffectsAsync, effects => effects.Length == 20);
 
-        // MassTransit waits for a confirm that went with the old connection: as the outbox does, try again.
+        // MassTransit may wait for a confirmation that was lost with the old connection, so retry as the outbox does.
         var id = Guid.NewGuid();
         await Eventually.BeTrueAsync(async () =>
         {

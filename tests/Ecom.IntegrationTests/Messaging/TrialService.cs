@@ -19,7 +19,7 @@ using RabbitMQ.Client;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>What the consumers of <see cref="TrialService"/> do and have seen.</summary>
+/// <summary>Controls the consumers of <see cref="TrialService"/> and records their deliveries.</summary>
 internal sealed class TrialScript
 {
     /// <summary>Runs before the effect of the fragile consumer; may throw.</summary>
@@ -28,7 +28,7 @@ internal sealed class TrialScript
     /// <summary>Deliveries by consumer and order.</summary>
     public ConcurrentDictionary<(string Consumer, string OrderId), int> Seen { get; } = new();
 
-    /// <summary>Waits until a consumer has seen an order so often.</summary>
+    /// <summary>Waits until a consumer has received an order the given number of times.</summary>
     public Task SeenAsync(string consumer, string orderId, int times) => Eventually.ReadAsync(
         () => Task.FromResult(Seen.GetValueOrDefault((consumer, orderId))), seen => seen == times);
 
@@ -36,7 +36,7 @@ internal sealed class TrialScript
         Seen.AddOrUpdate((consumer, orderId), 1, (_, times) => times + 1);
 }
 
-/// <summary>Does what the script says, then writes one row, once a message.</summary>
+/// <summary>Runs the script, then writes one row per message.</summary>
 internal sealed class FragileConsumer(TrialScript script, NpgsqlDataSource database) : IConsumer<OrderPlaced>
 {
     public async Task Consume(ConsumeContext<OrderPlaced> context)
@@ -55,7 +55,7 @@ internal sealed class FragileConsumer(TrialScript script, NpgsqlDataSource datab
     }
 }
 
-/// <summary>Has no trouble with anything.</summary>
+/// <summary>A consumer that never fails.</summary>
 internal sealed class SturdyConsumer(TrialScript script) : IConsumer<OrderPlaced>
 {
     public Task Consume(ConsumeContext<OrderPlaced> context)
@@ -65,7 +65,7 @@ internal sealed class SturdyConsumer(TrialScript script) : IConsumer<OrderPlaced
     }
 }
 
-/// <summary>A service of two consumers of the same message, one of which fails as a test tells it to.</summary>
+/// <summary>A service with two consumers of the same message, one of which fails on demand.</summary>
 internal sealed class TrialService : IAsyncDisposable
 {
     public const string Queue = "trial-fragile";
@@ -88,15 +88,15 @@ internal sealed class TrialService : IAsyncDisposable
     /// <summary>Setting <c>Messaging:MissingConsumerTimeout</c> of the next start; null is the default.</summary>
     public string? MissingConsumerTimeout { get; set; }
 
-    /// <summary>Ends all consumers behind the back of the service.</summary>
-    /// <param name="patience">How long the messages under way have to end; null is without limit.</param>
+    /// <summary>Stops all consumers without notifying the service.</summary>
+    /// <param name="patience">How long in-flight messages may take to finish, or null for no limit.</param>
     public async Task ForgetConsumersAsync(TimeSpan? patience = null)
     {
         using var limit = new CancellationTokenSource(patience ?? Timeout.InfiniteTimeSpan);
         await _host!.Services.GetRequiredService<IBusControl>().StopAsync(limit.Token);
     }
 
-    /// <summary>Waits until the watch of consumers finds one on every queue.</summary>
+    /// <summary>Waits until the consumer monitor finds a consumer on every queue.</summary>
     public Task WatchedAsync()
     {
         var queues = _host!.Services.GetRequiredService<WatchedQueues>();
@@ -104,7 +104,7 @@ internal sealed class TrialService : IAsyncDisposable
         return Eventually.BeTrueAsync(() => Task.FromResult(queues.WholeLooks > before));
     }
 
-    /// <summary>Whether the service ends, without having been asked to.</summary>
+    /// <summary>Gets whether the service is stopping by itself.</summary>
     public bool IsStopping =>
         _host!.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested;
 
@@ -112,9 +112,9 @@ internal sealed class TrialService : IAsyncDisposable
 
     public Broker Broker => _host!.Services.GetRequiredService<Broker>();
 
-    /// <param name="backends">Where its servers are.</param>
-    /// <param name="broker">A broker of its own; null for a virtual host of the common one.</param>
-    /// <param name="delays">Waits of the later retries.</param>
+    /// <param name="backends">Provides the servers.</param>
+    /// <param name="broker">A dedicated broker, or null for a virtual host on the shared one.</param>
+    /// <param name="delays">The intervals of the delayed retries.</param>
     public static async Task<TrialService> StartAsync(Backends backends, Uri? broker, params string[] delays)
     {
         var database = await backends.CreateDatabaseAsync("trial");
@@ -231,7 +231,7 @@ internal sealed class TrialService : IAsyncDisposable
         return ((int)answer.StatusCode, await answer.Content.ReadFromJsonAsync<JsonElement>());
     }
 
-    /// <summary>Failed messages of the fragile consumer, once there are so many.</summary>
+    /// <summary>Waits for the given number of failed messages of the fragile consumer, and returns them.</summary>
     public async Task<JsonElement[]> ReadErrorsAsync(int count, string state = "parked") =>
         await Eventually.ReadAsync(
             async () =>

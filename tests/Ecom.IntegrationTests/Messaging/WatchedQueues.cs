@@ -2,12 +2,14 @@ using System.Collections;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>Names of queues for the watch of consumers, which reads to their end only if each has a consumer.</summary>
+/// <summary>
+/// Queue names for the consumer monitor, which enumerates all of them only if each queue has a consumer.
+/// </summary>
 internal sealed class WatchedQueues(IReadOnlyList<string> names) : IReadOnlyList<string>
 {
     private int _wholeLooks;
 
-    /// <summary>How often the watch has found a consumer on every queue.</summary>
+    /// <summary>Gets how often the monitor has found a consumer on every queue.</summary>
     public int WholeLooks => Volatile.Read(ref _wholeLooks);
 
     public int Count => names.Count;

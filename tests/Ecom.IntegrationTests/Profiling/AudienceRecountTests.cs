@@ -11,7 +11,7 @@ using Xunit.Abstractions;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Every audience has exactly those whom a recount of all events finds.</summary>
+/// <summary>Every audience has exactly the members that a recount of all events finds.</summary>
 public sealed class AudienceRecountTests(Backends backends, ITestOutputHelper output) : ProfilingFixture(backends)
 {
     private const int Seed = 20_261;
@@ -42,7 +42,7 @@ public sealed class AudienceRecountTests(Backends backends, ITestOutputHelper ou
             }
             else
             {
-                // Refused as never holding: no customer may prove it wrong.
+                // The condition was rejected as unsatisfiable, so no customer may match it.
                 Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
                 Assert.DoesNotContain(RandomShop.Ids, id => condition.Holds(shop.Facts(id, DateTimeOffset.UtcNow)));
             }
@@ -58,7 +58,7 @@ public sealed class AudienceRecountTests(Backends backends, ITestOutputHelper ou
         output.WriteLine($"{await CountAsync("audience_members")} members, {Moves.Count} moves");
         foreach (var (name, condition) in audiences.Take(30))
         {
-            // An hour that ends changes the preview at once, and the members a moment later.
+            // The end of an hour changes the preview immediately, and the members shortly after.
             await Eventually.ReadAsync(
                 async () => (
                     Members: await CountAsync(

@@ -59,7 +59,7 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
             call.Signature, WebhookSignature.Of([secret], DateTimeOffset.FromUnixTimeSeconds(seconds), call.Body));
         await Eventually.BeTrueAsync(() => Task.FromResult(Moves.Count == 2));
 
-        // The other audience is none of this receiver's business; a replay by time comes under the old id.
+        // The receiver gets nothing about the other audience. A replay by time uses the original id.
         await Eventually.BeTrueAsync(async () => await CountAsync("webhook_deliveries where state = 'delivered'") == 1);
         Assert.Equal(0, await ReplayAsync(new { since = now.AddHours(1), delivered = true }));
         Assert.Equal(1, await ReplayAsync(new { since = now.AddHours(-1), until = now.AddHours(1), delivered = true }));

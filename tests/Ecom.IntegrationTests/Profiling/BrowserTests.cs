@@ -6,7 +6,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>What people do before they sign in belongs to them too.</summary>
+/// <summary>A customer's activity before signing in counts for that customer.</summary>
 public sealed class BrowserTests(Backends backends) : ProfilingFixture(backends)
 {
     [Fact]

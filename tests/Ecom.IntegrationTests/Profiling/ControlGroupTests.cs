@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>A part of an audience is left alone, and shows what the letter to the others brought.</summary>
+/// <summary>Part of an audience is held out, to measure the effect of a campaign on the rest.</summary>
 public sealed class ControlGroupTests(Backends backends) : ProfilingFixture(backends)
 {
     private const int Customers = 200;
@@ -33,7 +33,7 @@ public sealed class ControlGroupTests(Backends backends) : ProfilingFixture(back
 
         var members = await MembersAsync(client, id);
 
-        // The audience's id decides who is in the group, and is another in each run: six deviations around 70 %.
+        // The audience id, which differs in each run, determines the group. Allow six standard deviations around 70%.
         Assert.InRange(members.Length, Customers * 5 / 10, Customers * 9 / 10);
         Assert.Equal(Customers, await CountAsync("audience_members"));
         var file = await client.GetStringAsync($"/v1/audiences/{id}/export");
@@ -43,7 +43,7 @@ public sealed class ControlGroupTests(Backends backends) : ProfilingFixture(back
         Assert.StartsWith("Too few buyers", early.GetProperty("note").GetString(), StringComparison.Ordinal);
         Assert.Equal(JsonValueKind.Null, early.GetProperty("spent").ValueKind);
 
-        // The letter moves half of those who got it to order, and so out of the audience; one of the others comes too.
+        // Half of the recipients order and so leave the audience. One customer of the control group orders too.
         var buyers = members.Where((_, at) => at % 2 == 0).ToArray();
         var alone = Enumerable.Range(0, Customers).Select(i => $"c{i}").Except(members).First();
         await Task.WhenAll(buyers.Append(alone).Select(buyer =>

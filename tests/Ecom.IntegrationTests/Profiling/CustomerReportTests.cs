@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Who the customers are, and how they move between segments.</summary>
+/// <summary>Tests the reports on customer demographics and on movements between segments.</summary>
 public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(backends)
 {
     protected override TimeProvider Clock { get; } = new SetClock(Now);

@@ -8,7 +8,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Whoever is erased, or does not want to be profiled, is nowhere any more.</summary>
+/// <summary>A customer who is erased or objects to profiling no longer appears anywhere.</summary>
 public sealed class ForgottenTests(Backends backends) : ProfilingFixture(backends)
 {
     private const string Purpose = "marketing";
@@ -38,7 +38,7 @@ public sealed class ForgottenTests(Backends backends) : ProfilingFixture(backend
         await PublishAsync(Says("bob-7", "profiling", false, now));
         await PublishAsync(Erased("eve-7", now));
 
-        // Ann is contacted no more; Bob and Eve are in no list or report.
+        // Ann is no longer contacted. Bob and Eve are in no list or report.
         await Eventually.BeTrueAsync(async () => await MentionsOfAsync(client, "ann-7") == 1);
         await Eventually.BeTrueAsync(async () => await MentionsOfAsync(client, "bob-7") == 0);
         await Eventually.BeTrueAsync(async () => await MentionsOfAsync(client, "eve-7") == 0);
@@ -51,7 +51,7 @@ public sealed class ForgottenTests(Backends backends) : ProfilingFixture(backend
         }
     }
 
-    // Members and exports of two audiences, and the list of predictions.
+    // Searches the members and exports of two audiences, and the list of predictions.
     private static async Task<int> MentionsOfAsync(HttpClient client, string customer)
     {
         var audiences = await client.GetFromJsonAsync<JsonElement>("/v1/audiences");

@@ -5,7 +5,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>A history that is imported.</summary>
+/// <summary>Tests the import of a history.</summary>
 public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
 {
     private const int Customers = 40;
@@ -32,13 +32,13 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
         await Eventually.BeTrueAsync(() => Task.FromResult(AssignedCustomers >= Customers));
         Assert.Empty(Heard);
 
-        // Once each, or twice if the machine paused for as long as an import may.
+        // Once each, or twice if the machine stalled for longer than the import pause.
         Assert.InRange(AssignedCustomers, Customers, 2 * Customers);
     }
 
     private int AssignedCustomers => Assigned.Sum(message => message.Customers.Count);
 
-    // Up to three orders on days that follow one another; the last of every third customer is cancelled.
+    // Up to three orders on consecutive days. The last order of every third customer is cancelled.
     private static IEnumerable<(object Message, Guid Id)> DoingsOf(int customer)
     {
         var id = $"c{customer}";

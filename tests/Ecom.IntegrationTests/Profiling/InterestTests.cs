@@ -12,7 +12,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>What customers like: by what they did, and how long ago.</summary>
+/// <summary>Customer interests are weighted by the kind and age of each interaction.</summary>
 public sealed class InterestTests(Backends backends) : ProfilingFixture(backends)
 {
     private readonly ShiftedClock _clock = new();
@@ -42,7 +42,7 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
         Assert.Equal(
             (now.Hour, "mobile"), (ann.GetProperty("hour").GetInt32(), ann.GetProperty("device").GetString()));
         using var reader = Service.CreateClient("read");
-        // A profile asked for while it is made for the first time may be newer than the one made.
+        // A profile that is requested during its first computation may be newer than the computed one.
         await Eventually.ReadAsync(
             async () => (await new CustomerClient(reader).GetProfileAsync("ann")).Interests!.Categories["Mugs"],
             mugs => Math.Abs(mugs - Share(ann, "Mugs")) < 0.01);
@@ -110,7 +110,7 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
         PartitionKey = id,
     };
 
-    // Profiles are made a moment after what they tell of.
+    // Profiles are computed shortly after their events.
     private Task<JsonElement> PreviewAsync(string condition, int size) => Eventually.ReadAsync(
         async () =>
         {

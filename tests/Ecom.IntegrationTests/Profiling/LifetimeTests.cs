@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>What lifetime models expect, or why there are none.</summary>
+/// <summary>Tests the predictions of lifetime models, and the explanation when there are none.</summary>
 public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends)
 {
     private readonly ShiftedClock _clock = new();
@@ -32,12 +32,12 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
         await Eventually.BeTrueAsync(async () =>
             (await ReadAsync("/v1/customers/c12/lifetime")).Status == HttpStatusCode.OK);
 
-        // Twelve is one of those who order every other week until now, thirteen has stopped half a year ago.
+        // Customer 12 still orders every other week. Customer 13 stopped half a year ago.
         var (here, gone) = (await OutlookAsync("c12"), await OutlookAsync("c13"));
         Assert.True(here.Active > 0.7 && here.Active > 2 * gone.Active, $"{here} {gone}");
         Assert.True(here.ExpectedOrders > 3 * gone.ExpectedOrders && here.Value > 3 * gone.Value, $"{here} {gone}");
 
-        // An order is all that it takes, also for the profile.
+        // One order is enough to change the prediction, in the profile too.
         await PublishAsync(Order("back", "c13", _clock.GetUtcNow()));
         await Eventually.BeTrueAsync(async () =>
         {
@@ -55,7 +55,7 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
         Task<CustomerLifetime> OutlookAsync(string customer) => new CustomerClient(client).GetLifetimeAsync(customer);
     }
 
-    // Every other customer stops after some orders; those of an even number go on.
+    // Customers with an odd number stop after a few orders, and the others continue.
     internal static IEnumerable<OrderPlaced> OrdersOf(int from, int count)
     {
         var (random, now) = (new Random(from), DateTimeOffset.UtcNow);

@@ -7,7 +7,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>What happens while the import of a history goes on.</summary>
+/// <summary>Tests profiling while a history import is in progress.</summary>
 public sealed class LongImportTests(Backends backends) : ProfilingFixture(backends)
 {
     protected override string ImportPause => "00:05:00";
@@ -17,7 +17,7 @@ public sealed class LongImportTests(Backends backends) : ProfilingFixture(backen
     {
         await using var redis = await ConnectionMultiplexer.ConnectAsync(Redis);
 
-        // The first pass after a start, and the first of a day, make every profile.
+        // The first pass after a start, and the first of each day, rebuild every profile.
         await PublishAsync(Order("o0", "first", Now));
         await Eventually.BeTrueAsync(() => IsMadeAsync(redis, "first"));
         await Eventually.BeTrueAsync(async () =>

@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>What becomes of predictions when their models are not there.</summary>
+/// <summary>Tests predictions when their models are unavailable.</summary>
 public sealed class MissingModelTests(Backends backends) : ProfilingFixture(backends)
 {
     private readonly ShiftedClock _clock = new();
@@ -56,7 +56,7 @@ public sealed class MissingModelTests(Backends backends) : ProfilingFixture(back
         await Eventually.BeTrueAsync(async () => await CountAsync("predictions") == 0);
         Assert.Null(await PredictionsAsync("c2"));
 
-        // So that they are made again if Redis loses the deletion.
+        // This ensures that they are rebuilt if Redis loses the deletion.
         Assert.Equal(0, await CountAsync("profiles where redis_position is null"));
     }
 

@@ -11,7 +11,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Whom to write to about what: the recommendation service is a real one.</summary>
+/// <summary>Tests next-product offers with the real recommendation service.</summary>
 public sealed class NextProductTests(Backends backends) : ProfilingFixture(backends)
 {
     private RecommendationHost? _recommendation;
@@ -30,7 +30,7 @@ public sealed class NextProductTests(Backends backends) : ProfilingFixture(backe
         await SettleAsync();
         using var client = Service.CreateClient("admin");
 
-        // A profile goes without products that take more than two seconds.
+        // A profile omits the products if they take more than two seconds.
         var profile = await Eventually.ReadAsync(
             () => ReadAsync(client, "ann", "?nextProducts=3"),
             read => read.GetProperty("nextProducts").ValueKind != JsonValueKind.Null);
@@ -53,7 +53,7 @@ public sealed class NextProductTests(Backends backends) : ProfilingFixture(backe
         var line = (await client.GetStringAsync(export)).Split("\r\n")[1];
         Assert.Contains(",cup,Product cup,", line, StringComparison.Ordinal);
 
-        // The letter counts as an answer, a look at the profile does not.
+        // An export counts as a served recommendation, and a profile view does not.
         var letters = await Eventually.ReadAsync(
             () => recommendation.Ops.GetFromJsonAsync<JsonElement[]>("/v1/metrics/placements?placement=email"),
             days => days!.Length > 0);

@@ -26,7 +26,7 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         await Eventually.BeTrueAsync(async () =>
             (await RefusalAsync("ann")).Contains("no order of this customer", StringComparison.Ordinal));
 
-        // One who ordered each week until now, and one who has stopped half a year ago.
+        // One customer has ordered every week until now, and one stopped half a year ago.
         for (var week = 0; week < 12; week++)
         {
             await PublishAsync(Order($"a{week}", "ann", now.AddDays(-1 - (7 * week))));
@@ -47,7 +47,8 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         Assert.Equal(Number(ann, "buysWithin30Days"), asked.BuysWithin30Days, 0.05);
         await Eventually.BeTrueAsync(async () => (await customers.GetProfileAsync("ann")).Orders == 12);
 
-        // Whoever may be lost for good is worth a letter first. They are made for all with each model, and hourly.
+        // Customers at risk of churn are listed first. Predictions are computed for all with each new model, and
+        // hourly.
         await SettleAsync();
         await PromoteAsync("purchases", 4, Learn(now.ToUnixTimeMilliseconds()));
         await Eventually.BeTrueAsync(async () => await CountAsync("scorings where model_version = 4") == 1);
@@ -66,7 +67,7 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         await Eventually.BeTrueAsync(async () =>
             Number(await ReadAsync("bob"), "buysWithin30Days") > 2 * Number(bob, "buysWithin30Days"));
 
-        // The profile follows too, and does not wait for the next pass over all customers.
+        // The profile is updated too, without waiting for the next pass over all customers.
         var back = await Eventually.ReadAsync(
             () => client.GetFromJsonAsync<JsonElement>("/v1/customers/bob/profile"),
             profile => profile.GetProperty("orders").GetInt32() == 13);
@@ -83,7 +84,7 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         }
     }
 
-    // A shop of customers who order each week, half of whom stop at some time.
+    // Trains on customers who order every week, half of whom stop at some point.
     internal static byte[] Learn(long now)
     {
         var random = new Random(3);

@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>A crash of Redis costs the profiles that were written in its last moments, not all.</summary>
+/// <summary>After a Redis crash, only the most recently written profiles are rebuilt.</summary>
 public sealed class ProfileRepairTests(Backends backends) : ProfilingFixture(backends)
 {
     private const string Stale = "stale";
@@ -81,7 +81,7 @@ public sealed class ProfileRepairTests(Backends backends) : ProfilingFixture(bac
         return _own.ReadFiles();
     }
 
-    // Positions follow each other within a second.
+    // Makes checkpoints follow each other within a second.
     private sealed class FastStopwatch : TimeProvider
     {
         public override long TimestampFrequency => base.TimestampFrequency / 30;

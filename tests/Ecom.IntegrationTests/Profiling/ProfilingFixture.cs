@@ -19,7 +19,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Profiling in process on servers of its own, a stand-in for training, and an ear on the bus.</summary>
+/// <summary>Runs profiling in process on its own servers, with a stand-in for training and a bus listener.</summary>
 public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private readonly ConcurrentDictionary<string, byte[]> _artefacts = [];
@@ -40,16 +40,16 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
 
     protected string Redis => _configuration["ConnectionStrings:Redis"]!;
 
-    /// <summary>Time without imported events after which an import is through.</summary>
+    /// <summary>Gets the time without imported events after which an import counts as finished.</summary>
     protected virtual string ImportPause => "00:00:01";
 
     /// <summary>The service's clock.</summary>
     protected virtual TimeProvider Clock => TimeProvider.System;
 
-    /// <summary>Who came into audiences and went out, in the order of arrival.</summary>
+    /// <summary>Gets the audience entries and exits, in order of arrival.</summary>
     protected ConcurrentQueue<object> Moves { get; } = [];
 
-    /// <summary>What profiling published about profiles and segments, in the order of arrival.</summary>
+    /// <summary>Gets the profile and segment messages that profiling published, in order of arrival.</summary>
     protected ConcurrentQueue<object> Heard { get; } = [];
 
     /// <summary>Segments that profiling assigned without a live change.</summary>
@@ -135,7 +135,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         return service;
     }
 
-    /// <summary>Stops the service, does something meanwhile, and starts it again.</summary>
+    /// <summary>Stops the service, runs an action and starts the service again.</summary>
     protected async Task RestartServiceAsync(Action meanwhile)
     {
         await _service!.DisposeAsync();
@@ -158,17 +158,21 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             .Publish((object)message, (PublishContext context) => context.MessageId = id);
     }
 
-    /// <summary>Waits until all that was published is consumed.</summary>
+    /// <summary>Waits until all published messages are consumed.</summary>
     protected Task ConsumedAsync() => _messages.WaitAsync();
 
-    /// <summary>Waits until all that was published is consumed and in the profiles that audiences read.</summary>
+    /// <summary>
+    /// Waits until all published messages are consumed and reflected in the profiles that audiences read.
+    /// </summary>
     protected async Task SettleAsync()
     {
         await ConsumedAsync();
         await Eventually.BeTrueAsync(async () => await CountAsync("changed_customers") == 0);
     }
 
-    /// <summary>Waits until the service has done all that is due, and its messages about that have arrived.</summary>
+    /// <summary>
+    /// Waits until the service has finished all pending work and the resulting messages have arrived.
+    /// </summary>
     protected async Task DrainAsync()
     {
         await SettleAsync();
@@ -180,7 +184,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     protected Task<ModelPromoted> PromoteAsync(int version, params (string Name, double Spent)[] segments) =>
         PromoteAsync(version, newDays: null, segments);
 
-    /// <summary>The same, with days in which customers are new.</summary>
+    /// <summary>Promotes such a segmentation, with the number of days for which customers count as new.</summary>
     protected async Task<ModelPromoted> PromoteAsync(
         int version, int? newDays, params (string Name, double Spent)[] segments)
     {
@@ -199,7 +203,7 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         return promoted;
     }
 
-    /// <summary>Promotes another model than the segmentation.</summary>
+    /// <summary>Promotes a model other than the segmentation.</summary>
     protected Task PromoteAsync(string model, int version, byte[] artefact)
     {
         var promoted = Promotion(version, Convert.ToHexStringLower(SHA256.HashData(artefact))) with { Model = model };

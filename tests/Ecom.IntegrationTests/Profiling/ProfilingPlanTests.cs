@@ -7,14 +7,14 @@ using Xunit;
 namespace Ecom.IntegrationTests.Profiling;
 
 /// <summary>
-/// What profiling reads by pages, or again and again, costs what it gives, however many customers there are.
+/// The cost of profiling's paged and recurring queries depends on the result, not on the number of customers.
 /// </summary>
 public sealed class ProfilingPlanTests(Backends backends)
     : PlanTests(backends, "profiling", builder => builder.AddProfiling())
 {
     private static readonly Guid _audience = Guid.Parse("019b42c6-8a0e-7c1f-9d9a-5f1e0c3b2a10");
 
-    // A member of the audience, as everybody is.
+    // Every customer is a member of the audience.
     protected override string Fill => $"""
         insert into customers (customer_id, last_seen_at) select 'c' || i, now() from generate_series(1, {Many}) i;
         insert into orders (order_id, customer_id, placed_at, spent, products)
@@ -37,7 +37,7 @@ public sealed class ProfilingPlanTests(Backends backends)
     [Fact]
     public async Task What_customers_do_is_found_among_what_concerns_all()
     {
-        // All wait for their profile, all were there, and a few did something.
+        // All profiles are pending, all customers visited, and a few had other activity.
         await RunAsync($"""
             insert into changed_customers (customer_id, live, visit)
             select customer_id, false, visit from customers cross join unnest(array[false, true]) as visit;
@@ -76,7 +76,7 @@ public sealed class ProfilingPlanTests(Backends backends)
         var changed = Get<ChangedCustomers>();
         Assert.Equal(Many, await changed.MarkAgedAsync(default));
 
-        // As after a restart: nothing in memory tells that it was done.
+        // Simulates a restart: nothing in memory records that the work was done.
         Assert.Equal(0, await new ChangedCustomers(Database).MarkAgedAsync(default));
         await AssertCheapAsync<ChangedCustomers>(again => again.MarkAgedAsync(default));
         await RunAsync("insert into orders values ('next', 'c1', now() + interval '1 day', 1, '{}')");

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>A random condition as text, and as a test of its own.</summary>
+/// <summary>A random condition, as text and as an independent predicate.</summary>
 internal sealed record RandomCondition(string Text, Func<IReadOnlyDictionary<string, object?>, bool> Holds)
 {
     private static readonly (string Name, int Highest)[] _numbers =

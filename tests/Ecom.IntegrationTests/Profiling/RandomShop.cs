@@ -5,7 +5,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Random events of a shop, and what they say of each customer, added up from the events alone.</summary>
+/// <summary>Generates random shop events, and computes each customer's fields from those events alone.</summary>
 internal sealed class RandomShop(Random random, DateTimeOffset now)
 {
     private const int Customers = 40;
@@ -19,7 +19,7 @@ internal sealed class RandomShop(Random random, DateTimeOffset now)
 
     public static IEnumerable<string> Ids => Enumerable.Range(0, Customers).Select(i => $"c{i}");
 
-    /// <summary>More events, in no order.</summary>
+    /// <summary>Returns more events, in random order.</summary>
     public IReadOnlyList<object> Next(int count)
     {
         object[] next = [.. Enumerable.Range(0, count).SelectMany(_ => Make())];
@@ -28,7 +28,7 @@ internal sealed class RandomShop(Random random, DateTimeOffset now)
         return next;
     }
 
-    /// <summary>Whether the newest word of a customer about marketing is a consent.</summary>
+    /// <summary>Returns whether the customer's latest marketing consent is granted.</summary>
     public bool Consents(string customer) => All<CustomerIdentified>()
         .Where(said => said.CustomerId == customer).SelectMany(said => said.Consents)
         .OrderByDescending(said => said.At).FirstOrDefault()?.Granted == true;
@@ -92,7 +92,7 @@ internal sealed class RandomShop(Random random, DateTimeOffset now)
                     : Refund($"r{id}", $"o{id}", customer, at, random.Next(1, 20), browser);
                 break;
             default:
-                // Traits of a customer never change here: the last one to arrive would win.
+                // A customer's traits never change here, because the last to arrive would win.
                 yield return Identified($"c{i}", _countries[i % 3], at, random.Next(3) == 0 ? $"b{i}" : null) with
                 {
                     BirthYear = 1950 + i,

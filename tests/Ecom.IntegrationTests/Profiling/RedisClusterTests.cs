@@ -5,7 +5,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>A Redis Cluster refuses a command whose keys lie in several slots.</summary>
+/// <summary>A Redis Cluster rejects a command whose keys are in several slots.</summary>
 public sealed class RedisClusterTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]

@@ -13,7 +13,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Profiles without Redis, and after it came back with less than it had.</summary>
+/// <summary>Tests profiles while Redis is unavailable, and after it returns with data missing.</summary>
 public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backends)
 {
     private OwnRedis _own = null!;
@@ -36,7 +36,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         _own.DeleteFiles();
         await _own.StartAsync();
 
-        // Nobody asks for them meanwhile.
+        // They are rebuilt without being requested.
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
         foreach (var customer in new[] { "ann", "bob" })
         {
@@ -104,7 +104,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         await using var back = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
         await Eventually.BeTrueAsync(() => back.GetDatabase().KeyExistsAsync("profiling:profile:{bob}"));
 
-        // A batch that was under way may write bob before the restart is noticed.
+        // An in-flight batch may write bob before the restart is detected.
         await Eventually.BeTrueAsync(async () =>
             await back.GetDatabase().KeyExistsAsync(["profiling:profile:{ann}", "profiling:prediction:{cy}"]) == 0);
         await ReadProfileAsync("ann", p => p.Orders == -1);

@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>What happens to customers while their profiles are being made.</summary>
+/// <summary>Tests changes to customers while their profiles are being computed.</summary>
 public sealed class RefreshTests(Backends backends) : ProfilingFixture(backends)
 {
     private static readonly TimeSpan _patience = TimeSpan.FromMinutes(1);
@@ -55,10 +55,12 @@ public sealed class RefreshTests(Backends backends) : ProfilingFixture(backends)
             .RecordAsync(new InboxEntry("test", Guid.NewGuid()), message, CancellationToken.None)
             .WaitAsync(_patience);
 
-    /// <summary>A refresh that has computed the profile of a customer and is about to put it into Redis.</summary>
+    /// <summary>
+    /// Starts a refresh and holds it after it has computed the customer's profile, before it writes to Redis.
+    /// </summary>
     private async Task<HeldRefresh> BeginRefreshAsync(string customer)
     {
-        // The service's own refresh may take the customer first: then another change is needed.
+        // The service's own refresh may claim the customer first, in which case another change is needed.
         while (true)
         {
             var refresh = new HeldRefresh(

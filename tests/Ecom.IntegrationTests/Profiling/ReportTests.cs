@@ -58,7 +58,8 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
     [Fact]
     public async Task A_second_order_begins_with_some_products_more_often()
     {
-        // Of 30 who began with a gift set 24 came back within the month; of 30 who began with tea 6.
+        // 24 of the 30 customers who started with a gift set returned within the month, and 6 of the 30 who started
+        // with tea.
         for (var number = 0; number < 60; number++)
         {
             var (customer, product) = ($"c{number}", number % 2 == 0 ? "gift" : "tea");

@@ -22,12 +22,12 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
     {
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
 
-        // Champions buy a cup with their tea, three of four; a fifth basket comes from a browser that is one's.
+        // Three of four Champions baskets have a cup with the tea. A fifth basket comes from a champion's browser.
         await OrderAsync("rich", Much, ["tea", "cup"], ["tea", "cup"], ["tea", "cup"], ["tea"]);
         await PublishAsync(Identified("rich-3", null, Now, browser: "laptop"));
         await PublishAsync(Order("guest-1", null, Now, 1, browser: "laptop", products: ["cup", "pen"]));
 
-        // The others and a guest buy jam with it; those who withdrew bought cups.
+        // The other customers and a guest buy jam with tea. Those who objected bought cups.
         await OrderAsync("poor", 10, ["tea", "jam"], ["tea", "jam"], ["ink"]);
         await PublishAsync(Order("guest-2", null, Now, products: ["tea", "jam"]));
         await OrderAsync("gone", Much, ["tea", "cup"], ["tea", "cup"]);
@@ -47,7 +47,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         Assert.Equal((0.8, 1), (Math.Round(rule.Conviction!.Value, 9), rule.PValue!.Value));
         Assert.Equal(["jam", "tea"], (await ReadAsync("/v1/rules?segment=Loyal")).Select(one => one.To).Order());
 
-        // All but those who withdrew: 3 of the 7 baskets with tea have a cup, 3 have jam.
+        // Without those who objected, 3 of the 7 baskets with tea have a cup, and 3 have jam.
         var all = await ReadAsync("/v1/rules?product=tea");
         Assert.Equal(
             [("cup", 3, 4, 3 / 9.0), ("jam", 3, 3, 3 / 9.0)],
@@ -117,7 +117,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         await AssertRefusedAsync("category=%20/", HttpStatusCode.BadRequest, "Home / Lights");
     }
 
-    // One order for each basket, by a customer of its own.
+    // Places one order for each basket, each by a different customer.
     private async Task OrderAsync(string customer, long pounds, params string[][] baskets)
     {
         foreach (var (number, products) in baskets.Index())
@@ -145,7 +145,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
             Consents = [new Consent { Purpose = "profiling", Granted = false, At = Now }],
         };
 
-    // A run that is at work already may not know everything: its successor does.
+    // A run that is already in progress may miss some data, so wait for the next one.
     private async Task MineAsync()
     {
         using var client = Service.CreateClient("ops");

@@ -19,7 +19,8 @@ public sealed class RuleTests(Backends backends) : ProfilingFixture(backends)
         await NameAsync("tea", "Green tea");
         await NameAsync("cup", "Cup");
 
-        // tea in 4 of 10 baskets, cup in 5, both in 3; the cancelled and the one out of the window do not count.
+        // Tea is in 4 of 10 baskets, cup in 5, and both in 3. The cancelled order and the one outside the window do not
+        // count.
         string[][] baskets =
         [
             ["tea", "cup"], ["tea", "cup"], ["tea", "cup"], ["tea", "jam"], ["cup"], ["cup"], ["rum"], ["oil"],
@@ -35,7 +36,7 @@ public sealed class RuleTests(Backends backends) : ProfilingFixture(backends)
         await PublishAsync(Order("old", null, Now.AddDays(-366), products: ["tea", "jam"]));
         await Eventually.ReadAsync(ReadOrdersAsync, orders => orders == (12, 1));
         await SettleAsync();
-        // A run that was at work already knows only some of the baskets: asked for until one knows all.
+        // A run that was already in progress sees only some baskets, so request runs until one sees all.
         var rules = await Eventually.ReadAsync(
             async () =>
             {

@@ -1,6 +1,6 @@
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>The real time, some days ahead; waits last as long as always.</summary>
+/// <summary>The system clock with an offset. Timers still run in real time.</summary>
 internal sealed class ShiftedClock : TimeProvider
 {
     private long _ahead;

@@ -5,7 +5,7 @@ using Ecom.Contracts.Orders;
 
 namespace Ecom.IntegrationTests.Profiling;
 
-/// <summary>Messages of ingestion, as short as tests read well.</summary>
+/// <summary>Creates ingestion messages concisely.</summary>
 internal static class ShopMessages
 {
     public static OrderPlaced Order(

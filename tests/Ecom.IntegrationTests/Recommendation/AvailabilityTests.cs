@@ -6,7 +6,9 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>A product is shown on the days on which it is sold, without any event on their first and last.</summary>
+/// <summary>
+/// A product is recommended only during its availability period, without any event at its start or end.
+/// </summary>
 public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -26,7 +28,7 @@ public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backend
             await host.PublishAsync(product);
         }
 
-        // Those that are not shown are known as well before the others are looked for.
+        // Wait until the hidden products are known too, before checking the others.
         await IsNotSoldAsync("later");
         await IsNotSoldAsync("earlier");
         await ShowsAsync("always", "now");

@@ -8,7 +8,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Counts of baskets become lists with the counts as reasons.</summary>
+/// <summary>Basket counts produce lists that give the counts as reasons.</summary>
 public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backends>
 {
     [Theory]
@@ -27,7 +27,7 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
             Count = 1,
         };
 
-        // Counts of a moment at which some of the baskets were there may be served still.
+        // Counts from a time when only some baskets were stored may still be served.
         var answer = await Eventually.ReadAsync(
             () => client.GetAsync(question),
             found => found is { Source: "bought-together", Items: [{ Reason.Of: 4 }, ..] });
@@ -91,7 +91,7 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
         await CountedAsync(connection, baskets);
     }
 
-    // So many baskets are there, and the stored counts are those of all of them.
+    // Waits until the given number of baskets is stored and the stored counts cover all of them.
     private static Task CountedAsync(NpgsqlConnection connection, int baskets) => Eventually.BeTrueAsync(async () =>
     {
         await using var counted = new NpgsqlCommand(

@@ -10,7 +10,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>The typed client against the running service: parameters, errors, the service going away.</summary>
+/// <summary>Tests the typed client against the running service: parameters, errors and outages.</summary>
 public sealed class ClientContractTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly RecommendationQuestion _everything = new()
@@ -152,7 +152,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
 
         fault.Hangs = false;
 
-        // A client that is asked to retry later does so, unless the machine stands still for that long.
+        // A client that is told to retry later waits, unless the machine stalls for that long.
         await Eventually.BeTrueAsync(async () =>
         {
             fault.IsBusy = true;
@@ -219,7 +219,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
             settings.RecommendationAddress = service.Address;
             settings.ApiKey = ServiceHost.KeyOf("admin");
 
-            // A busy machine must not decide these tests.
+            // A long timeout keeps a busy machine from failing these tests.
             settings.AttemptTimeout = TimeSpan.FromSeconds(10);
             settings.TotalTimeout = TimeSpan.FromSeconds(30);
             configure?.Invoke(settings);
@@ -235,7 +235,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
     private static Task<EcomRequestException> FailAsync(Task request) =>
         Assert.ThrowsAsync<EcomRequestException>(() => request);
 
-    // Between client and service: what a network and an overloaded service do.
+    // Simulates a hanging network and an overloaded service.
     private sealed class Fault : DelegatingHandler
     {
         public bool Hangs { get; set; }

@@ -21,7 +21,8 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
     {
         await using var shop = await StartAsync();
 
-        // One product an answer: popular with 0.75, trending with 0.25; each second trending one is clicked.
+        // Each response has one product: popular with probability 0.75, trending with 0.25. Every second trending
+        // product is clicked.
         await ServeAsync(shop, count: 800, explores: true);
 
         var trending = await EstimateAsync(

@@ -23,7 +23,7 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
         await shop.Ops.PostAsync("/v1/experiments/short/start", null);
         await shop.AskAsync("placement=home&anonymousId=v0", answer => answer.Arm is not null);
 
-        // Every visitor of the arm with one product clicks, nobody else.
+        // Only the visitors of the arm with one product click.
         var arms = new Dictionary<string, int> { ["arm0"] = 0, ["arm1"] = 0 };
         var clicks = new List<Interaction>();
         for (var visitor = 0; visitor < 400; visitor++)

@@ -8,7 +8,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Why one product stands where it does; no model is needed for most of it.</summary>
+/// <summary>Tests the explanation of a product's rank. Most of it needs no model.</summary>
 public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);

@@ -7,7 +7,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>A mistake in a question is not passed over in silence.</summary>
+/// <summary>Mistakes in a request are reported, not silently ignored.</summary>
 public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]

@@ -13,7 +13,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>An imported history changes what is known, without a reaction to each of its events.</summary>
+/// <summary>An imported history updates the state without triggering work for each event.</summary>
 public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly string[][] _baskets = [["a", "b", "c"], ["a", "b"], ["c", "d"], ["d", "e"], ["e", "f"]];
@@ -105,7 +105,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
         return host;
     }
 
-    // A customer who bought, carries something and was a browser before, and a guest who only looked.
+    // Sends a customer with an order, a cart and earlier anonymous activity, and a guest who only viewed products.
     private static async Task TellAsync(RecommendationHost host, string name, bool isImported)
     {
         var now = DateTimeOffset.UtcNow.AddMinutes(-1);
@@ -147,7 +147,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
             && new CompactList(known.List).Ticket == state.Ticket;
     }
 
-    // Read as an answer reads it, but without asking: an answer would want the visitor's list made.
+    // Reads Redis directly, because a request would trigger a build of the visitor's list.
     private static Task<VisitorValues> KnownAsync(RecommendationHost host, string visitor)
     {
         var services = host.Service.Services;

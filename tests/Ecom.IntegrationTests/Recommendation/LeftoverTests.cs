@@ -11,7 +11,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>What must not stay in Redis: erased visitors, and lists that are no longer kept.</summary>
+/// <summary>Erased visitors and obsolete lists must not remain in Redis.</summary>
 public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly string[] _both = ["c:ann", "c:bea"];
@@ -26,7 +26,7 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
         var services = host.Service.Services;
         await using var connection = await host.ConnectAsync();
 
-        // The histories as they were read, and the erasure as it is known when they are written.
+        // Simulates an erasure between reading the histories and writing the values.
         await connection.ExecuteAsync(
             """
             insert into visitor_products (visitor, product_id, bought, last_at)
@@ -62,7 +62,7 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
         {
             await services.GetRequiredService<ErasedIds>().RememberAsync(connection, [visitor], default);
 
-            // A search while the write is under way is not the last one.
+            // A sweep during the write must be followed by another one.
             await services.GetRequiredService<RedisErasure>().SweepAsync(default);
             await redis.StringSetAsync($"{prefix}{{{visitor}}}", "left");
             await connection.ExecuteAsync("update erased_ids set erased_at = now() - interval '6 min'", null, default);

@@ -45,7 +45,7 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
         clock.Now = _hour.AddHours(2).AddMinutes(35);
         await Eventually.BeTrueAsync(() => Task.FromResult(heard.Count == 2));
 
-        // Too few answers wait for more, but no longer than a day.
+        // With too few responses, the measurement waits for more, for at most a day.
         await ServeAsync(shop, clock.Now, answers: 10, clicked: 1);
         clock.Now = _hour.AddHours(4).AddMinutes(35);
         await JobCycle.WaitAsync<OutcomeJob>(shop.Service, second);
@@ -63,7 +63,7 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
         Assert.Equal(_hour.AddHours(1), heard.First().To);
     }
 
-    // Answers of two products of model 3; one click each of the first ones.
+    // Records responses with two products of model 3, and one click on each of the first ones.
     private static async Task ServeAsync(RecommendationHost shop, DateTimeOffset at, int answers, int clicked)
     {
         var store = shop.Service.Services.GetRequiredService<AnswerStore>();

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Gives the artefacts of models that tests fit, as the training service does.</summary>
+/// <summary>Serves the artefacts of models that tests fit, as the training service does.</summary>
 internal sealed class ModelServer : IAsyncDisposable
 {
     public static readonly DateTimeOffset PromotedAt = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
@@ -16,7 +16,7 @@ internal sealed class ModelServer : IAsyncDisposable
 
     private ModelServer(WebApplication server) => _server = server;
 
-    /// <summary>By SHA-256.</summary>
+    /// <summary>Gets the artefacts, keyed by SHA-256.</summary>
     public ConcurrentDictionary<string, byte[]> Artefacts { get; } = [];
 
     public string Address => _server.Urls.First();
@@ -33,7 +33,7 @@ internal sealed class ModelServer : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
-    /// <summary>Fits neighbours to baskets and gives the promotion that announces them.</summary>
+    /// <summary>Fits a neighbours model to the baskets and returns its promotion message.</summary>
     public ModelPromoted Offer(int version, string[][] baskets)
     {
         var (sha, artefact) = Fit(baskets);
@@ -41,7 +41,7 @@ internal sealed class ModelServer : IAsyncDisposable
         return Promotion(version, sha);
     }
 
-    /// <summary>Fits a model of ratings and gives the promotion that announces it.</summary>
+    /// <summary>Fits a ratings model and returns its promotion message.</summary>
     public ModelPromoted OfferRatings(int version, (int User, string Item, float Rating)[] ratings)
     {
         var ids = new IdIndex();

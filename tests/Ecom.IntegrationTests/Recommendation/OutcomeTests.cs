@@ -23,7 +23,8 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
         var answer = await shop.AskAsync("placement=home&anonymousId=v&count=2");
         var product = answer.Products[0];
 
-        // The order overtakes the click; the click comes as click and as page view; messages come twice.
+        // The order arrives before the click. The click arrives both as a click and as a page view. Each message is
+        // delivered twice.
         var order = RecommendationHost.Order("ann", "v", _now.AddMinutes(5), (product, 7), ("other", 100));
         var click = Click(InteractionKind.RecommendationClicked, "v", product, answer, _now.AddMinutes(1));
         var view = Click(InteractionKind.ProductViewed, "v", product, answer, _now.AddMinutes(1));
@@ -132,11 +133,11 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(0, await CountAsync(shop));
     }
 
-    // So patient that no order is counted before its click is there, however long the machine stands still.
+    // The delay is so long that no order is counted before its click arrives, even if the machine stalls.
     private Task<RecommendationHost> StartAsync() => RecommendationHost.StartAsync(
         backends, new SetClock(_now), ("Recommendation:AttributionDelay", "00:10:00"));
 
-    // All events that may be outcomes have come, redelivered ones too; then the patience ends, and they are looked at.
+    // Waits for all candidate events, including redelivered ones, then ends the delay so that they are counted.
     private static async Task CountedAsync(RecommendationHost shop, long events)
     {
         await shop.ConsumedAsync();

@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Messages of different queues overtake one another; the result is as if they had not.</summary>
+/// <summary>Messages of different queues can arrive out of order without changing the result.</summary>
 public sealed class OvertakingTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);

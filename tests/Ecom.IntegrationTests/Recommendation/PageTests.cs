@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Recommendations that a page asks for itself, with a key that everybody can read there.</summary>
+/// <summary>Tests recommendations that a page requests directly, with a public key.</summary>
 public sealed class PageTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]

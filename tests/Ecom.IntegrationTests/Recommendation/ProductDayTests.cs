@@ -10,7 +10,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Counts of days that no ranking reaches go; the others stay, however old the newest is.</summary>
+/// <summary>
+/// Daily counts outside every ranking window are deleted. The others stay, however old the newest day is.
+/// </summary>
 public sealed class ProductDayTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -50,8 +52,8 @@ public sealed class ProductDayTests(Backends backends) : IClassFixture<Backends>
                 """));
     }
 
-    // The first count, the only one within an hour, takes days out as well: nothing is left for the test to do if it
-    // comes late. It holds the lease from before it writes lists until it has ended.
+    // The first count, which runs once an hour, also deletes days, so if it ran late the test would have nothing to
+    // delete. It holds the lease from before it writes lists until it ends.
     private static Task FirstCountIsOverAsync(ServiceHost service, NpgsqlConnection connection) =>
         Eventually.BeTrueAsync(async () =>
             await service.Services.GetRequiredService<IConnectionMultiplexer>().GetDatabase()

@@ -9,13 +9,13 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Reasons of a whole shop of customers, held against what each of them did.</summary>
+/// <summary>Checks the reasons given to many customers against what each of them did.</summary>
 public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
 {
     private const int Customers = 300;
     private const int Products = 50;
 
-    // What a reason of another product, and what one of the product itself, says that the visitor did.
+    // The visitor action that each reason implies, for reasons about another product and about the product itself.
     private static readonly Dictionary<string, Deed> _becauseOf = new()
     {
         ["because_you_bought"] = Deed.Bought,
@@ -62,7 +62,7 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
         {
             foreach (var placement in new[] { "home", "email", "again" })
             {
-                // What somebody did is known a moment after it is stored.
+                // An event affects responses shortly after it is stored.
                 var answer = await host.AskAsync(
                     $"placement={placement}&customerId=c{customer}&count=10",
                     given => !given.Products.Any(product =>
@@ -98,7 +98,7 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
         }
     }
 
-    // Each does a few things, once a product but for orders, which follow a look.
+    // Each customer has a few events, one per product, except that an order follows a view.
     private static IEnumerable<(int Customer, string Product, Deed Deed)> EventsOf(int customer, Random random)
     {
         var products = Enumerable.Range(0, Products).ToArray();
@@ -114,14 +114,14 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
         }
     }
 
-    // Neighbours by number are bought together.
+    // Products with adjacent numbers are bought together.
     private static string[] BasketOf(Random random)
     {
         var first = random.Next(Products);
         return [.. Enumerable.Range(first, 4).Select(number => $"p{number % Products}")];
     }
 
-    // Every other customer did all but the orders in a browser, before logging in.
+    // Every second customer did everything except the orders anonymously, before signing in.
     private static async Task TellAsync(RecommendationHost host, (int Customer, string Product, Deed Deed)[] events)
     {
         var now = DateTimeOffset.UtcNow.AddMinutes(-10);

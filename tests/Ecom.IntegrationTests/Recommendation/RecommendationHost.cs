@@ -13,7 +13,7 @@ using Npgsql;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>The recommendation service; without a model until one is promoted.</summary>
+/// <summary>Runs the recommendation service, which has no model until one is promoted.</summary>
 internal sealed class RecommendationHost : IAsyncDisposable
 {
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-rules-").FullName;
@@ -29,7 +29,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
 
     public HttpClient Ops { get; private set; } = null!;
 
-    /// <summary>The clock of the service; null is the real one.</summary>
+    /// <summary>Gets the clock of the service, or null for the system clock.</summary>
     public SetClock? Clock { get; private init; }
 
     public static async Task<RecommendationHost> StartAsync(
@@ -109,17 +109,17 @@ internal sealed class RecommendationHost : IAsyncDisposable
             message, message.GetType(), context => context.MessageId = id);
     }
 
-    /// <summary>Waits until all that was published is consumed.</summary>
+    /// <summary>Waits until all published messages are consumed.</summary>
     public Task ConsumedAsync() => _messages.WaitAsync();
 
-    /// <summary>Promotes a model of what these baskets hold together, and waits until it serves.</summary>
+    /// <summary>Promotes a model fitted to these baskets, and waits until it is served.</summary>
     public async Task PromoteAsync(params string[][] baskets)
     {
         await PublishAsync(_models!.Offer(version: 1, baskets));
         await AskAsync("placement=home", answer => answer.Model is not null);
     }
 
-    /// <summary>Promotes a model of these ratings, and waits until it serves.</summary>
+    /// <summary>Promotes a model fitted to these ratings, and waits until it is served.</summary>
     public async Task PromoteRatingsAsync(IEnumerable<(int User, string Item, float Rating)> ratings)
     {
         await PublishAsync(_models!.OfferRatings(version: 1, [.. ratings]));
@@ -127,7 +127,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
             (await Read.GetAsync("/v1/ratings?customerId=nobody&productId=nothing")).IsSuccessStatusCode);
     }
 
-    /// <summary>Makes a placement, and waits until it can be asked for.</summary>
+    /// <summary>Creates a placement and waits until it can be requested.</summary>
     public async Task PlaceAsync(string name, object placement)
     {
         using var made = await Ops.PutAsJsonAsync($"/v1/placements/{name}", placement);
@@ -140,7 +140,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
     {
         await Task.WhenAll(products.Select(PublishAsync));
 
-        // Each follows by itself, and a popular list made of some of the products puts those before the others.
+        // The caches refresh independently, and a popular list built from only some products would rank those first.
         var catalogue = Service.Services.GetRequiredService<Catalogue>();
         var lists = Service.Services.GetRequiredService<PopularLists>();
         await Eventually.BeTrueAsync(() => Task.FromResult(products.All(sent =>
@@ -217,7 +217,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
     };
 }
 
-/// <summary>An answer as a storefront reads it.</summary>
+/// <summary>A response as a storefront reads it.</summary>
 internal sealed record Answered
 {
     public required string RecommendationId { get; init; }
@@ -233,7 +233,7 @@ internal sealed record Answered
     public string[] Products => [.. Items.Select(item => item.ProductId)];
 }
 
-/// <summary>One product of an answer.</summary>
+/// <summary>One product in a response.</summary>
 internal sealed record AnsweredItem
 {
     public required string ProductId { get; init; }
@@ -243,7 +243,7 @@ internal sealed record AnsweredItem
     public required AnsweredReason Reason { get; init; }
 }
 
-/// <summary>Why a product of an answer is there.</summary>
+/// <summary>The reason why a product is recommended.</summary>
 internal sealed record AnsweredReason
 {
     public required string Code { get; init; }
@@ -253,7 +253,7 @@ internal sealed record AnsweredReason
     public string? ProductId { get; init; }
 }
 
-/// <summary>The model of an answer.</summary>
+/// <summary>The model that produced a response.</summary>
 internal sealed record AnsweredModel
 {
     public required int Version { get; init; }

@@ -10,8 +10,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>
-/// What recommendation reads by pages, again and again or for one message costs what it gives, however many visitors,
-/// answers and outcomes there are.
+/// The cost of recommendation's paged, recurring and per-message queries depends on the result, not on the number of
+/// visitors, responses and outcomes.
 /// </summary>
 public sealed class RecommendationPlanTests(Backends backends)
     : PlanTests(backends, "recommendation", builder => builder.AddRecommendation())
@@ -23,7 +23,7 @@ public sealed class RecommendationPlanTests(Backends backends)
         Placement = "home", ModelVersion = 1, Experiment = 1, Arm = 1, Unit = 7, ServedAt = DateTimeOffset.UtcNow,
     };
 
-    // Customers with a browser each, who clicked on an answer. The newest outcomes wait to be counted.
+    // Customers with one browser each, who clicked on a recommendation. The newest outcomes are not counted yet.
     protected override string Fill => $$"""
         insert into products (product_id, version, name, active, updated_at)
         select 'p' || i, 1, 'Tea', true, now() - make_interval(secs => i) from generate_series(1, {{Many}}) i;

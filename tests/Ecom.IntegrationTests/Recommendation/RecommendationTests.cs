@@ -155,7 +155,8 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         var first = await PromoteAsync(version: 1, [["a", "b"], ["a", "b"]]);
         await AskAsync("anonymousId=v", a => a.Model?.Version == 1);
 
-        // The second model's artefact cannot be had yet, so its lists stay wanted while the first is promoted again.
+        // The second model's artefact is not available yet, so its lists are still pending when the first is promoted
+        // again.
         var (sha, artefact) = ModelServer.Fit([["a", "c"], ["a", "c"]]);
         await PublishAsync(ModelServer.Promotion(2, sha) with { PromotedAt = _now.AddSeconds(1) });
         await WaitForGenerationsAsync(text => text.Contains("\"modelVersion\":2", StringComparison.Ordinal));
@@ -199,7 +200,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         var before = await AskAsync("customerId=ann&count=2", a => a.Items is [{ Source: "personal" }, ..]);
         Assert.False(before.Degraded);
 
-        // The lists are not made again before an answer was seen that tells of the loss.
+        // Pause the rebuild until the test has seen a degraded response.
         var paused = await PausedJob.BeginAsync(Service, "refresh");
         await using (var redis = await ConnectionMultiplexer.ConnectAsync(
             _configuration["ConnectionStrings:Redis"] + ",allowAdmin=true"))
@@ -268,7 +269,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
         var client = (replica ?? Service).CreateClient("read");
         return Eventually.ReadAsync(Read, answer => answer is not null && fits(answer))!;
 
-        // A product of the question may still be on its way into the catalogue.
+        // A product in the request may not have reached the catalogue yet.
         async Task<Answer?> Read()
         {
             using var response = await client.GetAsync($"/v1/recommendations?{query}");
@@ -290,7 +291,7 @@ public sealed class RecommendationTests(Backends backends) : IClassFixture<Backe
 
     private async Task<ModelPromoted> PromoteAsync(int version, string[][] baskets)
     {
-        // The events before must be in the tables before the lists are made from them.
+        // Earlier events must be stored before the lists are built from them.
         await _messages.WaitAsync();
         var promotion = _models!.Offer(version, baskets);
         await PublishAsync(promotion);

@@ -13,7 +13,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Redis comes back without its last moments.</summary>
+/// <summary>Redis restarts without its most recent writes.</summary>
 public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private readonly DateTimeOffset _now = DateTimeOffset.UtcNow;
@@ -62,7 +62,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await _host.PublishAsync(Order("ann", null, _now, ("b", 1)));
         await _host.ConsumedAsync();
 
-        // As a crash of PostgreSQL does.
+        // Simulates a PostgreSQL crash.
         await ExecuteAsync("delete from recent_writes");
 
         Assert.Equal(2, await LoseAndRecoverAsync());
@@ -129,7 +129,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
 
         await EraseAsync("bob");
 
-        // Else nobody would be named.
+        // Otherwise no visitor would be listed.
         await ExecuteAsync("delete from erased_ids");
         var visitors = (await recent.ReadSinceAsync(position, default))!.Select(write => write.Visitor).Distinct();
         Assert.Equal(["c:ann"], visitors);
@@ -159,7 +159,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await paused.EndAsync();
     }
 
-    // Returns the generation that serves when nothing is lost any more.
+    // Returns the active generation after the recovery.
     private async Task<long> LoseAndRecoverAsync()
     {
         var before = await Get<RedisEpoch>().ReadAsync();

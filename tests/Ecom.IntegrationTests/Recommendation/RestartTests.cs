@@ -11,7 +11,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>Nobody notices that the service or its database started again.</summary>
+/// <summary>Restarts of the service or its database are invisible to callers.</summary>
 public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -21,7 +21,7 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
         await host.SendCatalogueAsync(Product("tea"), Product("cup"), Product("pot"));
         await host.PromoteAsync(["tea", "cup"], ["tea", "cup"], ["pot"]);
 
-        // Only the new replica is to wait for the locks.
+        // Only the new replica should wait for the locks.
         await Task.WhenAll(host.Service.Services.GetServices<IHostedService>()
             .Where(job => job is Follower or LeasedJob).Select(job => job.StopAsync(default)));
         await using var connection = await host.ConnectAsync();
@@ -38,7 +38,7 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Answers_are_counted_once_the_database_is_back()
     {
-        // Of those who wait for the table, only the one who announces has written to the outbox.
+        // Of the sessions that wait for the table, only the publisher's has written to the outbox.
         const string Disconnect = """
             select count(pg_terminate_backend(pid, 5000)) > 0
             from pg_locks waiting
@@ -64,7 +64,7 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Answers_that_can_never_be_stored_do_not_hold_up_later_ones()
     {
-        // A sequence is not rolled back, so it tells that the row was tried.
+        // A sequence is not rolled back, so it shows that the insert was attempted.
         const string Refuse = """
             create sequence tried;
             alter table answer_hours add check (nextval('tried') > 0 and placement <> 'home')
@@ -95,7 +95,7 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("tea", 3)));
         await host.ConsumedAsync();
 
-        // A replica that stops announces what it still has.
+        // A stopping replica publishes its buffered responses.
         await using (var replica = await host.StartReplicaAsync())
         {
             await Rehearsal.RunAsync(replica.Services, default);

@@ -92,7 +92,7 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
             },
             RecommendationHost.Product("vase", category: "Home / Vases"));
 
-        // Of a list of values each one counts.
+        // Each value of a multi-valued attribute matches.
         await shop.AskAsync("placement=home&strict=true&attribute=colour:red", a => a.Products is ["lamp"]);
         var rule = await DraftAsync(shop, new
         {

@@ -6,7 +6,9 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>What fits a product or a cart, where the question or the model tells little of them.</summary>
+/// <summary>
+/// Tests recommendations for a product or cart about which the request or the model has little information.
+/// </summary>
 public sealed class SeedTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly string[][] _baskets = [["a", "b"], ["a", "b"], ["a", "b", "c"], ["c", "d"], ["d", "e"]];

@@ -10,7 +10,9 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>What a visitor did with a product decides whether it is shown again, and what the reason says.</summary>
+/// <summary>
+/// A visitor's interactions with a product determine whether it is shown again, and with which reason.
+/// </summary>
 public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
 {
     private static readonly string[][] _baskets =

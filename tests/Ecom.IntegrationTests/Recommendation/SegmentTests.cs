@@ -9,7 +9,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>New customers see first what others of their segment want.</summary>
+/// <summary>New customers first see the products that are popular in their segment.</summary>
 public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -25,7 +25,7 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
             AssignedAt = DateTimeOffset.UtcNow,
         });
 
-        // Lists of a moment at which some of the orders were counted may be served still.
+        // Lists from a time when only some orders were counted may still be served.
         await AskAsync(client, "new-1", found => ItemSources(found) is ["sock:segment", "cap:segment", ..]);
         var dear = await AskAsync(client, "new-2", found => ItemSources(found) is ["watch:segment", ..]);
 
@@ -53,7 +53,7 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
         await shop.PublishAsync(InSegment("ann", "Big spenders") with { ChangedAt = now });
         await AskAsync(client, "ann", found => ItemSources(found)[0] == "watch:segment");
 
-        // It was overtaken.
+        // This message arrives after a newer one.
         await shop.PublishAsync(InSegment("ann", "Bargain hunters") with { ChangedAt = now.AddSeconds(-1) });
         await ReceiveAsync(shop, 10);
         Assert.Equal("watch:segment", ItemSources(await AskAsync(client, "ann", _ => true))[0]);
@@ -86,7 +86,8 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(7, await CountAsync(connection));
     }
 
-    // Three of each segment bought its products, two the one of the other; what everybody buys is bread.
+    // Three customers of each segment bought its products, and two bought one of the other segment's. Everybody buys
+    // bread.
     private async Task<RecommendationHost> StartAsync()
     {
         var shop = await RecommendationHost.StartAsync(backends);

@@ -13,7 +13,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>What may be shown, filters, pages, and answers without Redis; no model is needed for any of it.</summary>
+/// <summary>Tests eligibility, filters, paging and serving without Redis. None of it needs a model.</summary>
 public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
@@ -102,11 +102,11 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
         await ShowCartAsync(now.AddMinutes(-2), "p2", "p3");
         await OfferedAsync("p1");
 
-        // One product is bought past the cart, which stays as it is.
+        // One product is bought directly, which leaves the cart unchanged.
         await ShowAsync(InteractionKind.CheckoutStarted, now.AddSeconds(-90), "p1");
         await OfferedAsync();
 
-        // As one looked before, which arrives late.
+        // An earlier cart view that arrives late.
         await ShowCartAsync(now.AddMinutes(-4), "p1");
         await ShowCartAsync(now.AddMinutes(-1));
         await OfferedAsync("p1", "p2", "p3");

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-/// <summary>What is wanted more than usual, while the whole shop grows or shrinks.</summary>
+/// <summary>Tests the detection of unusual demand while the shop as a whole grows or shrinks.</summary>
 public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
 {
     [Theory]
@@ -19,7 +19,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
     {
         await using var host = await RecommendationHost.StartAsync(backends);
 
-        // Twenty products go with the shop, one of each size gains three times as much, one loses half.
+        // Twenty products follow the shop's trend, one of each size grows three times as much, and one loses half.
         await AddDaysAsync(host, "usual", from: 7, to: 27, products: 20, viewsOfFirst: 500);
         await AddDaysAsync(host, "usual", from: 0, to: 6, products: 20, viewsOfFirst: 500 * growth);
         await AddDaysAsync(host, "rising", from: 7, to: 27, products: 2, viewsOfFirst: 200);

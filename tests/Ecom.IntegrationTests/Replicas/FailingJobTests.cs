@@ -28,7 +28,7 @@ public sealed class FailingJobTests(Backends backends) : IClassFixture<Backends>
         await Eventually.BeTrueAsync(() => Task.FromResult(job.Successes > 0));
         await Eventually.ReadAsync(CheckAsync, health => health.Status == HealthStatus.Healthy);
 
-        // A job that keeps failing shows when further retries would have come.
+        // A control job that keeps failing shows when further retries would have happened.
         using var control = new Daily("control", leases, hangs: false) { RetryAfter = job.RetryAfter };
         await control.StartAsync(default);
         await Eventually.BeTrueAsync(() => control.Cycles > 3);

@@ -4,7 +4,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Replicas;
 
-/// <summary>Two replicas of ingestion on one database: a message id is accepted once, whoever gets it.</summary>
+/// <summary>
+/// With two ingestion replicas on one database, a message id is accepted once, whichever replica receives it.
+/// </summary>
 public sealed class IngestionReplicaTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     private const int Rounds = 10;
@@ -40,7 +42,7 @@ public sealed class IngestionReplicaTests(IngestionFixture ingestion) : IClassFi
             result.GetProperty("status").GetString()!,
             result.GetProperty("eventId").GetString()!));
 
-    // In opposite orders, as two storefronts send again what a third may have sent.
+    // The batches list the same events in opposite orders, as when two storefronts resend them.
     private static string Batch(int round, bool reversed)
     {
         var numbers = Enumerable.Range(0, BatchSize);

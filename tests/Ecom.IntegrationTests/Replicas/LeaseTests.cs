@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Replicas;
 
-/// <summary>When leases are written, kept, given back and lost.</summary>
+/// <summary>Tests how leases are acquired, renewed, released and lost.</summary>
 public sealed class LeaseTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private static readonly TimeSpan _often = TimeSpan.FromMilliseconds(20);

@@ -72,7 +72,7 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
         ["Services:Training"] = AbsentService.Address,
     };
 
-    /// <summary>Is woken during its first two looks.</summary>
+    /// <summary>A job that is triggered during its first two runs.</summary>
     private sealed class WakingJob(Leases leases, ILogger<WakingJob> logger)
         : LeasedJob("waking", TimeSpan.FromDays(1), leases, logger)
     {
@@ -89,7 +89,7 @@ public sealed class LeasedJobTests(Backends backends) : IClassFixture<Backends>
         }
     }
 
-    /// <summary>Who ran, and how many at once.</summary>
+    /// <summary>Records which replicas ran the job, and how many ran it concurrently.</summary>
     private sealed class JobLog
     {
         private int _running;

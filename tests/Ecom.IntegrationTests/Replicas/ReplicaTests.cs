@@ -3,12 +3,12 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Replicas;
 
-/// <summary>Two replicas of every consumer do what one does, and share the work.</summary>
+/// <summary>Two replicas of every consumer share the work and produce the same result as one.</summary>
 [Trait("Length", "Long")]
 public sealed class ReplicaTests(Backends backends) : IClassFixture<Backends>
 {
-    // Keys without an entity: lists that are the same for everybody, each service's marker by which it sees that Redis
-    // lost its data, and the positions from which it goes on then, which a cluster does not have.
+    // Keys without an entity: lists shared by all visitors, each service's marker for detecting data loss, and the
+    // checkpoints that it resumes from, which a cluster does not have.
     private static readonly string[] _untagged =
     [
         "recommendation:popular", "recommendation:trending", "recommendation:segments",

@@ -21,7 +21,7 @@ using StackExchange.Redis;
 
 namespace Ecom.IntegrationTests.Replicas;
 
-/// <summary>The five consumers of shop events, each in so many replicas, on databases of their own.</summary>
+/// <summary>Runs the five consumers of shop events, each with several replicas and its own database.</summary>
 internal sealed class RunningShop : IAsyncDisposable
 {
     private static readonly (string Schema, Action<WebApplicationBuilder> Add, Action<WebApplication> Map)[] _services =
@@ -33,7 +33,7 @@ internal sealed class RunningShop : IAsyncDisposable
         ("forecasting", builder => builder.AddForecasting(), app => app.MapForecasting()),
     ];
 
-    // What events did, without what only tells when or by whom it was worked on.
+    // Selects the effects of events, without columns that only record when or where they were processed.
     private static readonly (string Schema, string Sql)[] _effects =
     [
         ("feature_store", "select id || ' ' || line || ' ' || kind || ' ' || at from shop_events"),
@@ -57,7 +57,7 @@ internal sealed class RunningShop : IAsyncDisposable
     private string _redis = null!;
 
     /// <summary>
-    /// Published messages that each replica has consumed; what services send each other is not counted.
+    /// Gets the number of published messages that each replica has consumed, excluding messages between services.
     /// </summary>
     public IEnumerable<(string Schema, int Consumed)> Work => _hosts.Select(one => (one.Schema, one.Count.Consumed));
 
@@ -72,7 +72,7 @@ internal sealed class RunningShop : IAsyncDisposable
             shop._databases[schema] = await backends.CreateDatabaseAsync(schema);
             var configuration = new Dictionary<string, string?>
             {
-                // Ten services at once, while other tests run.
+                // Ten services run concurrently, alongside other tests.
                 ["ConnectionStrings:Postgres"] =
                     shop._databases[schema].ConnectionString + ";Maximum Pool Size=8",
                 ["ConnectionStrings:Redis"] = shop._redis,
@@ -105,13 +105,15 @@ internal sealed class RunningShop : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until the services together have consumed so many messages.</summary>
+    /// <summary>Waits until the services have consumed the given number of messages in total.</summary>
     public Task ConsumedAsync(int messages) =>
         Eventually.ReadAsync(
             () => Task.FromResult(Work.ToArray()),
             work => work.Sum(one => one.Consumed) >= messages);
 
-    /// <summary>All that the events did: rows of the services, feature states in Redis; in a fixed order.</summary>
+    /// <summary>
+    /// Returns all effects of the events in a fixed order: the services' rows and the feature states in Redis.
+    /// </summary>
     /// <param name="readFrom">An instant after all writes: older tiles depend on when they were written.</param>
     public async Task<IReadOnlyList<string>> EffectsAsync(DateTimeOffset readFrom)
     {
@@ -128,7 +130,7 @@ internal sealed class RunningShop : IAsyncDisposable
         return [.. effects.Order(StringComparer.Ordinal)];
     }
 
-    // As a read sees them: Redis itself drops tiles that no read can reach only when it next adds.
+    // Returns the states as a read sees them, because Redis drops expired tiles only on the next write.
     private async Task<IEnumerable<string>> StatesAsync(
         ConnectionMultiplexer redis, string prefix, FeatureSet set, DateTimeOffset readFrom)
     {

@@ -7,7 +7,7 @@ using Ecom.Contracts.Payments;
 
 namespace Ecom.IntegrationTests.Replicas;
 
-/// <summary>Messages of a made-up day, the same for the same instant, with how many services consume each.</summary>
+/// <summary>Generates the messages of a synthetic day, deterministically for a given time.</summary>
 internal static class ShopDay
 {
     private const int Customers = 15;
@@ -37,7 +37,7 @@ internal static class ShopDay
             Add(Refund(Id(6, n), n, now), consumers: 3);
         }
 
-        // Every third comes twice, and all come in a disorder of their own.
+        // Every third message is delivered twice, and all are shuffled.
         return [.. messages.Concat(messages.Where((_, n) => n % 3 == 0)).OrderBy(_ => random.Next())];
 
         void Add(object message, int consumers) => messages.Add((Id(0, messages.Count), message, consumers));

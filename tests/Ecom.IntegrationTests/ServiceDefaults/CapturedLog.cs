@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Ecom.IntegrationTests.ServiceDefaults;
 
-/// <summary>Keeps what a service logs, each entry with its exception.</summary>
+/// <summary>Captures a service's log entries and their exceptions.</summary>
 internal sealed class CapturedLog : ILoggerProvider, ILogger
 {
     private readonly ConcurrentQueue<string> _entries = new();

@@ -50,7 +50,7 @@ public sealed class PartitionsTests(Backends backends) : IClassFixture<Backends>
     private async Task<NpgsqlDataSource> CreateAsync(string schema) =>
         NpgsqlDataSource.Create((await backends.CreateDatabaseAsync(schema)).ConnectionString + ";Timezone=UTC");
 
-    // As pg_dump does.
+    // Locks the table as pg_dump does.
     private static async Task<NpgsqlConnection> HoldAsync(NpgsqlDataSource database, string table)
     {
         var connection = await database.OpenConnectionAsync();

@@ -23,11 +23,11 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ServiceDefaults;
 
-/// <summary>A misspelt filter gives an error that names the right ones, never everybody's rows.</summary>
-/// <remarks>No server is needed: a refused request never gets as far.</remarks>
+/// <summary>A misspelt filter returns an error that lists the valid ones, never unfiltered rows.</summary>
+/// <remarks>No server is needed, because a rejected request never reaches one.</remarks>
 public sealed partial class QueryParameterTests
 {
-    // A shop's page waits for these; a stray parameter does not cost it the answer.
+    // A shop's page depends on these routes, so an unknown parameter must not fail them.
     private static readonly string[] _waitedFor =
     [
         "/v1/recommendations", "/v1/recommendations/explain", "/v1/products/{productId}/similar",

@@ -26,7 +26,7 @@ public sealed class RedisConnectionTests(Backends backends) : IClassFixture<Back
         await redis.KillAsync();
         await Eventually.BeTrueAsync(() => Task.FromResult(!connection.IsConnected));
 
-        // The first attempt follows the loss at once, and must find no server: wait for the second.
+        // The first attempt follows the loss immediately and must find no server, so wait for the second.
         await Eventually.BeTrueAsync(() => connection.GetCounters().Interactive.SocketCount >= sockets + 2);
         await redis.StartAsync();
 

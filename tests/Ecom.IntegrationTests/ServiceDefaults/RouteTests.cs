@@ -12,7 +12,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ServiceDefaults;
 
-/// <summary>What holds for all routes of all services: ids arrive unchanged, and bodies are limited.</summary>
+/// <summary>Checks every route of every service: ids arrive unchanged, and bodies are limited in size.</summary>
 public sealed class RouteTests
 {
     internal static readonly string[] Ids =
@@ -23,7 +23,8 @@ public sealed class RouteTests
 
     private static readonly UriCreationOptions _raw = new() { DangerousDisablePathAndQueryCanonicalization = true };
 
-    // The first looks into the database before it reads. The others take more, as the routes for CSV files do.
+    // The first route queries the database before it reads the body. The others allow larger bodies, like the CSV
+    // routes.
     private static readonly string[] _skipped =
         ["/v1/rejected/{id:guid}/replay", "/v1/training-sets", "/v1/promotions/{promotionId}", "/v1/shop"];
 

@@ -15,7 +15,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ServiceDefaults;
 
-/// <summary>Ids with characters that mean something in a URL, from storing to erasing.</summary>
+/// <summary>Tests ids that contain reserved URL characters, from storage to erasure.</summary>
 public sealed class SpecialIdTests(IngestionFixture ingestion, ConsoleFixture console, Backends backends)
     : IClassFixture<IngestionFixture>, IClassFixture<ConsoleFixture>, IClassFixture<Backends>
 {

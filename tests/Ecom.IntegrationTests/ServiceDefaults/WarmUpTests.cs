@@ -13,7 +13,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ServiceDefaults;
 
-/// <summary>A service is its own first caller, and nothing stays of it.</summary>
+/// <summary>A service warms up by calling itself, which leaves no data.</summary>
 public sealed class WarmUpTests(Backends backends) : IClassFixture<Backends>
 {
     [Theory]

@@ -14,7 +14,9 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Training;
 
-/// <summary>What an import trains when the trees give no champion, and what the schedule makes of it.</summary>
+/// <summary>
+/// Tests the fallback that an import trains when the trees produce no champion, and how it is retrained.
+/// </summary>
 public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
     : IClassFixture<FraudFixture>, IClassFixture<Backends>, IDisposable
 {
@@ -75,7 +77,7 @@ public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
         return new SystemClient(new InstanceDirectory(_folder.FullName));
     }
 
-    // Every fourth payment is large and a fraud, which a line can tell.
+    // Every fourth payment is large and fraudulent, which a linear model can separate.
     private async Task DecideAsync()
     {
         var services = fraud.First.Services;

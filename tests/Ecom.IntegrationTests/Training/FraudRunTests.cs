@@ -12,7 +12,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Training;
 
-/// <summary>The fraud model from the payments of a fraud service that runs.</summary>
+/// <summary>Trains the fraud model on the payments of a running fraud service.</summary>
 public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
     : IClassFixture<FraudFixture>, IClassFixture<Backends>
 {
@@ -27,7 +27,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         minimumFrauds = 8,
     };
 
-    // Nights and weekends are features: from the start of a week on, the same payments have them on every date.
+    // Night and weekend are features. Starting at the beginning of a week keeps them the same on any date.
     private static readonly DateTimeOffset _start = StartOfWeek(TimeProvider.System.GetUtcNow().AddDays(-Days));
 
     private DecisionStore Decisions => fraud.First.Services.GetRequiredService<DecisionStore>();
@@ -50,7 +50,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         Assert.Equal(Days * ADay, version.GetProperty("dataSet").GetProperty("rows").GetInt64());
         Assert.True(version.GetProperty("metrics").GetProperty("ap").GetDouble() > 0.95);
 
-        // Hours and weekdays tell nothing either, but a line may fit them by chance.
+        // Hours and weekdays carry no signal either, but a linear model may fit them by chance.
         foreach (var baseline in new[] { "rules", "fraud-logistic" })
         {
             var ap = version.GetProperty("baselines").GetProperty(baseline).GetProperty("ap").GetDouble();
@@ -85,7 +85,7 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
         var away = await alone.WaitForAsync(await alone.StartRunAsync("fraud-trees"), "failed");
         Assert.Contains("The fraud service cannot be reached", away.GetProperty("error").GetString());
 
-        // The storefront's scope, by which training reads everything else of others.
+        // The storefront's scope, which training uses to read all other data.
         await using var reader = await StartAsync(("Keys:Own", ServiceHost.KeyOf(Scopes.Read)));
         var refused = await reader.WaitForAsync(await reader.StartRunAsync("fraud-trees"), "failed");
         Assert.Contains("refused this service's key", refused.GetProperty("error").GetString());
@@ -100,7 +100,8 @@ public sealed class FraudRunTests(FraudFixture fraud, Backends backends)
                 .. options,
             ]);
 
-    // Amounts between 100 and 130 are fraud: neither the rules nor a line can tell. The dispute takes three days.
+    // Amounts between 100 and 130 are fraud, which neither the rules nor a linear model can detect. The dispute arrives
+    // after three days.
     private async Task DecideAsync(IEnumerable<int> payments)
     {
         var labels = fraud.First.Services.GetRequiredService<LabelStore>();

@@ -34,7 +34,7 @@ public sealed class LearntWeightsTests(Backends backends) : IClassFixture<Backen
         Assert.Equal(1, weights["purchase"]);
         Assert.True(5 * weights["view"] < weights["cart"], $"view {weights["view"]}, cart {weights["cart"]}");
 
-        // Five views of the first taste and one cart of the second: by the service's own settings 5 to 3.
+        // Five views of the first taste and one cart addition of the second, which the default weights score 5 to 3.
         var now = TimeProvider.System.GetUtcNow();
         for (var at = 0; at < 5; at++)
         {
@@ -58,7 +58,7 @@ public sealed class LearntWeightsTests(Backends backends) : IClassFixture<Backen
             Interactions = [RecommendationHost.Act(kind, "visitor", product, answer: null, at)],
         });
 
-    // Carts and purchases are of a customer's taste, views are of anything.
+    // Cart additions and purchases follow a customer's taste, while views are random.
     private static List<string> Shop()
     {
         var random = new Random(3);

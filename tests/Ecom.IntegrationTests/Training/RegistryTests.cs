@@ -204,7 +204,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     {
         await using var training = await TrainingFixture.StartAsync(backends);
 
-        // Each orders at a pace of their own: whoever orders once a season is not gone after a month.
+        // Each customer orders at their own rate: one who orders once a season has not churned after a month.
         var random = new Random(2);
         training.Orders = PlantedTastes.ToBody(Enumerable.Range(0, 500).SelectMany(customer =>
         {
@@ -235,13 +235,13 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         var blend = await training.TrainAsync("blend", new { searchSeconds = 2 });
         Assert.NotEqual(0, blend.GetProperty("settled").GetProperty("blend").GetProperty("members").GetArrayLength());
 
-        // Whether so short a search beats its baselines is not what is asked here; 409 if it did.
+        // It does not matter here whether so short a search beats its baselines. The status is 409 if it did.
         using var promoted = await training.PostAsync(
             "/v1/models/recommendation/promote", new { version = 1, reason = "to be compared with" });
 
         var other = await training.TrainAsync("item-knn");
 
-        // The same data and split, so the same figures to the last digit: a new search need not end there.
+        // The same data and split give exactly the same figures, which a new search might not.
         Assert.Equal(
             blend.GetProperty("metrics").GetProperty("ndcg@10").GetDouble(),
             other.GetProperty("championMetrics").GetProperty("ndcg@10").GetDouble());

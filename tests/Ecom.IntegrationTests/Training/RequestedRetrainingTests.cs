@@ -6,7 +6,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Training;
 
-/// <summary>Another service asks for its model to be trained again.</summary>
+/// <summary>Another service requests the retraining of its model.</summary>
 public sealed class RequestedRetrainingTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]

@@ -138,7 +138,7 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
                 now())
             """);
 
-        // The queue passes over it to reach a later run, which fails for lack of orders.
+        // The queue skips it to reach a later run, which fails because there are no orders.
         await training.WaitForAsync(await training.StartRunAsync("segments"), "failed");
         Assert.Equal("dead", (await training.GetAsync($"/v1/runs/{run}")).GetProperty("owner").GetString());
         await training.ExecuteAsync("update leases set expires_at = now() where owner = 'dead'");

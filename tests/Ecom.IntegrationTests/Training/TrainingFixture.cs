@@ -13,10 +13,10 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Training;
 
-/// <summary>Training with a feature store that answers what the test wants, and an ear on the bus.</summary>
+/// <summary>Runs training with a scripted feature store and a bus listener.</summary>
 internal sealed class TrainingFixture : IAsyncDisposable
 {
-    // A run has a low priority: among busy tests it gets a tenth of its share of the processor.
+    // A run has low priority, so among busy tests it gets a tenth of its usual share of the processor.
     private const int RunSeconds = 400;
 
     private readonly ConcurrentQueue<object> _heard = [];
@@ -28,18 +28,18 @@ internal sealed class TrainingFixture : IAsyncDisposable
     private WebApplication? _featureStore;
     private Dictionary<string, string?> _configuration = [];
 
-    /// <summary>What <c>/v1/history/interactions</c> gives; null never ends.</summary>
+    /// <summary>Gets or sets the body of <c>/v1/history/interactions</c>. Null makes the response hang.</summary>
     public byte[]? Interactions { get; set; } = PlantedTastes.ToBody(PlantedTastes.Lines());
 
-    /// <summary>What <c>/v1/history/orders</c> gives.</summary>
+    /// <summary>Gets or sets the body of <c>/v1/history/orders</c>.</summary>
     public byte[] Orders { get; set; } = [];
 
     public ServiceHost Service => _replicas[0];
 
-    /// <summary>Where another service hears what this one publishes.</summary>
+    /// <summary>Gets the address of the broker that this service publishes to.</summary>
     public string Broker => _configuration["ConnectionStrings:RabbitMq"]!;
 
-    /// <summary>Key that the feature store was shown last.</summary>
+    /// <summary>Gets the last key that the feature store received.</summary>
     public string? KeySeen { get; private set; }
 
     public static async Task<TrainingFixture> StartAsync(
@@ -57,7 +57,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
             ["Storage:Path"] = fixture._storage,
             ["Training:PollInterval"] = "00:00:00.2",
 
-            // So long that a run is given back, not let expire, even if the machine stands still for seconds.
+            // Long enough that a run is released rather than expired, even if the machine stalls for seconds.
             ["Training:LeaseDuration"] = "00:01:00",
             ["Training:Threads"] = "1",
         };
@@ -103,7 +103,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
         return Service.Services.GetRequiredService<IBus>().Publish(message, context => context.MessageId = id);
     }
 
-    /// <summary>Waits until all that was published is consumed.</summary>
+    /// <summary>Waits until all published messages are consumed.</summary>
     public Task ConsumedAsync() => _messages.WaitAsync();
 
     public async Task<JsonElement> GetAsync(string path)
@@ -196,7 +196,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
         await HoldAsync(context);
     }
 
-    // An endless answer has no row: that of an interaction is no rating, and would end the run with an error.
+    // A hanging response sends no row, because an interaction row is not a rating and would fail the run.
     private Task AnswerRatingsAsync(HttpContext context) =>
         Interactions is null ? HoldAsync(context) : AnswerAsync(context);
 

@@ -10,8 +10,8 @@ using Xunit;
 namespace Ecom.IntegrationTests.Training;
 
 /// <summary>
-/// What training reads by pages, again and again or for one message costs what it gives, however many runs, versions
-/// and measurements there were.
+/// The cost of training's paged, recurring and per-message queries depends on the result, not on the number of runs,
+/// versions and measurements.
 /// </summary>
 public sealed class TrainingPlanTests(Backends backends)
     : PlanTests(backends, "training", builder => builder.AddTraining())
@@ -20,7 +20,7 @@ public sealed class TrainingPlanTests(Backends backends)
 
     private static readonly DateTimeOffset _now = DateTimeOffset.UtcNow;
 
-    // A run each hour, of which the newest ones wait, a version of each and a measurement of each version.
+    // One run per hour, the newest of them queued, with one version per run and one measurement per version.
     protected override string Fill => $$$"""
         insert into models (name, last_version) values ('{{{Model}}}', {{{Many}}});
         insert into runs (run_id, trainer, model, reason, requested_by, options, state, queued_at)

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>The reference: an endpoint that does nothing, <c>/health/live</c>, asked by the same generator.</summary>
+/// <summary>Measures the reference: the no-op endpoint <c>/health/live</c> under the same load generator.</summary>
 internal static class BareEndpoint
 {
     private const int MostWarmUps = 15;
@@ -10,8 +10,8 @@ internal static class BareEndpoint
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan _duration = TimeSpan.FromSeconds(3);
 
-    /// <param name="address">Of the service.</param>
-    /// <param name="perSecond">Requests a second; 0 as fast as answers come.</param>
+    /// <param name="address">The address of the service.</param>
+    /// <param name="perSecond">Requests per second; 0 for unlimited.</param>
     /// <param name="lanes">Requests in flight.</param>
     /// <param name="cancellation">Stops the run.</param>
     public static async Task<LoadRun> MeasureAsync(
@@ -20,7 +20,7 @@ internal static class BareEndpoint
         using var http = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });
         var live = new Uri(address, "/health/live");
 
-        // Until both sides have optimised their code, the rate is a fraction of the true one and flatters every ratio.
+        // Until the JIT has optimised both sides, the rate is far too low and would inflate every ratio.
         var best = 0.0;
         for (var (turns, flat) = (0, 0); turns < MostWarmUps && flat < FlatWarmUps; turns++)
         {
@@ -35,7 +35,7 @@ internal static class BareEndpoint
             using var answer = await http.GetAsync(live, stopped);
             if (answer.StatusCode != HttpStatusCode.OK)
             {
-                throw new SetupException($"{live} says {(int)answer.StatusCode}.");
+                throw new SetupException($"{live} returned {(int)answer.StatusCode}.");
             }
         }
     }

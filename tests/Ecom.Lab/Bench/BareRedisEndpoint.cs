@@ -8,8 +8,8 @@ using StackExchange.Redis;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// The reference of serving: a minimal endpoint in a process of its own that does one Redis GET and returns what it
-/// got, without keys, limits, traces or logs.
+/// The reference for the serving benchmark: a minimal endpoint in a separate process that returns the result of one
+/// Redis GET, without keys, rate limits, traces or logs.
 /// </summary>
 internal sealed class BareRedisEndpoint : IDisposable
 {
@@ -28,9 +28,9 @@ internal sealed class BareRedisEndpoint : IDisposable
 
     public Uri Address { get; }
 
-    /// <summary>Starts the process; it ends with this object, or when this process does.</summary>
+    /// <summary>Starts the process. It exits when this object is disposed or this process exits.</summary>
     /// <param name="redis">Configuration of Redis.</param>
-    /// <param name="bytes">Size of each answer.</param>
+    /// <param name="bytes">The size of each response.</param>
     /// <param name="cancellation">Stops waiting for it.</param>
     public static async Task<BareRedisEndpoint> StartAsync(string redis, int bytes, CancellationToken cancellation)
     {
@@ -46,11 +46,11 @@ internal sealed class BareRedisEndpoint : IDisposable
             RedirectStandardOutput = true,
             Environment = { [RedisVariable] = redis },
         };
-        var process = Process.Start(start) ?? throw new SetupException("The process of the reference does not start.");
+        var process = Process.Start(start) ?? throw new SetupException("The reference process did not start.");
         var line = await process.StandardOutput.ReadLineAsync(cancellation);
         return Uri.TryCreate(line, UriKind.Absolute, out var address)
             ? new BareRedisEndpoint(process, address)
-            : throw new SetupException($"The process of the reference says: {line}");
+            : throw new SetupException($"The reference process printed: {line}");
     }
 
     public void Dispose()
@@ -60,7 +60,7 @@ internal sealed class BareRedisEndpoint : IDisposable
         _process.Dispose();
     }
 
-    /// <summary>The process itself: serves until its input ends.</summary>
+    /// <summary>The entry point of the reference process. It serves until its standard input closes.</summary>
     /// <param name="say">Called with the address.</param>
     public static async Task ServeAsync(Action<string> say)
     {

@@ -4,12 +4,12 @@ using Spectre.Console;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Results of benchmarks as tables and as JSON; runs of one benchmark stand side by side.</summary>
+/// <summary>Outputs benchmark results as tables and JSON, with the runs of a benchmark side by side.</summary>
 internal static class BenchDisplay
 {
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
-    /// <param name="results">One or more of one benchmark.</param>
+    /// <param name="results">One or more runs of the same benchmark.</param>
     public static void Show(IReadOnlyList<BenchResult> results)
     {
         var first = results[0];

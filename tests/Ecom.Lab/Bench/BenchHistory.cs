@@ -2,11 +2,11 @@ using System.Text.Json;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>An entity as a read of features names it.</summary>
+/// <summary>An entity in a feature read request.</summary>
 internal sealed record EntityReference(string Entity, string Id);
 
-/// <summary>A year of made-up customers: several hundred tiles of state each.</summary>
-/// <param name="run">Marks the run in every id.</param>
+/// <summary>Generates a year of history for synthetic customers, with several hundred tiles of state each.</summary>
+/// <param name="run">The run id, which is part of every generated id.</param>
 internal sealed class BenchHistory(string run)
 {
     private const int Orders = 60;
@@ -19,7 +19,8 @@ internal sealed class BenchHistory(string run)
 
     /// <summary>A customer and the session, device, address, card and product of its payments.</summary>
     /// <remarks>
-    /// Address and card are stored under keyed hashes that nobody outside knows: these two are read, but empty.
+    /// The IP address and card are stored under keyed hashes that the benchmark does not know, so their reads are
+    /// empty.
     /// </remarks>
     public IReadOnlyList<EntityReference> PaymentOf(int number) =>
     [
@@ -31,7 +32,9 @@ internal sealed class BenchHistory(string run)
         new("product", Product(number)),
     ];
 
-    /// <summary>All events of so many customers, as JSON; they raise nothing elsewhere.</summary>
+    /// <summary>
+    /// Returns the events of the given number of customers as JSON. They are backfill and trigger no alerts.
+    /// </summary>
     public IEnumerable<ReadOnlyMemory<byte>> Events(int customers, DateTimeOffset now) =>
         Enumerable.Range(0, customers).SelectMany(customer => EventsOf(customer, now));
 

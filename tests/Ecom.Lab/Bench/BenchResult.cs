@@ -1,33 +1,33 @@
 namespace Ecom.Lab.Bench;
 
-/// <summary>What a benchmark came to, in the form of its JSON.</summary>
+/// <summary>The result of a benchmark, as it is serialized to JSON.</summary>
 internal sealed record BenchResult
 {
     public required string Bench { get; init; }
 
     public required IReadOnlyDictionary<string, double> Metrics { get; init; }
 
-    /// <summary>The same machine at something plain, in the same run.</summary>
+    /// <summary>The reference measurements of a trivial task on the same machine in the same run.</summary>
     public required IReadOnlyDictionary<string, double> Yardstick { get; init; }
 
     /// <summary>Main figure divided by the reference.</summary>
     public required double Ratio { get; init; }
 
-    /// <summary>Figures of each process, by its name and the figure's; empty where none are taken.</summary>
+    /// <summary>The measurements by process name and metric name; empty if none were taken.</summary>
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, double>> Processes { get; init; } =
         new Dictionary<string, IReadOnlyDictionary<string, double>>();
 
-    /// <summary>What figures are held against, by the metric's name.</summary>
+    /// <summary>The targets by metric name.</summary>
     public IReadOnlyDictionary<string, BenchTarget> Targets { get; init; } = new Dictionary<string, BenchTarget>();
 
-    /// <summary>What the reader of the figures must know, for example that the system fell behind.</summary>
+    /// <summary>Caveats for the reader, such as that the system fell behind.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 }
 
-/// <summary>A bar that must be met and a goal beyond it.</summary>
-/// <param name="Bar">Level with the best peer.</param>
-/// <param name="Goal">Ahead of every peer.</param>
-/// <param name="AtLeast">Whether more is better.</param>
+/// <summary>A required threshold and a more ambitious goal.</summary>
+/// <param name="Bar">The required value, equal to the best comparable product.</param>
+/// <param name="Goal">The goal, better than every comparable product.</param>
+/// <param name="AtLeast">Whether higher values are better.</param>
 internal sealed record BenchTarget(double Bar, double Goal, bool AtLeast)
 {
     public bool Meets(double value) => AtLeast ? value >= Bar : value <= Bar;

@@ -3,21 +3,21 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Processor time that all processes of a system take for one request.</summary>
+/// <summary>Measures the CPU time per request across all processes of a system.</summary>
 /// <remarks>
-/// A system with a long history is never quite at rest: jobs, vacuum and Redis come and go. So a moment with requests
-/// is compared with the moment before it.
+/// A system with a long history is never fully idle, because of jobs, vacuum and Redis. So each loaded interval is
+/// compared with the idle interval before it.
 /// </remarks>
 /// <param name="instance">The system.</param>
-/// <param name="lanes">Requests under way at most.</param>
+/// <param name="lanes">The maximum number of requests in flight.</param>
 internal sealed class CostMeter(InstanceDirectory instance, int lanes)
 {
     private static readonly TimeSpan _moment = TimeSpan.FromSeconds(2);
 
-    // Numbered across calls, or each would ask for the same few things again.
+    // Number the requests across calls, so that calls do not repeat the same few entities.
     private long _asked;
 
-    /// <summary>Microseconds for one request, less what the system takes without any.</summary>
+    /// <summary>Returns the CPU microseconds per request, minus the idle usage.</summary>
     public async Task<double> CostOfAsync(
         double perSecond, Func<long, CancellationToken, Task<HttpResponseMessage>> ask, CancellationToken cancellation)
     {
@@ -36,7 +36,7 @@ internal sealed class CostMeter(InstanceDirectory instance, int lanes)
             using var answer = await ask(Interlocked.Increment(ref _asked), stopped);
             if (!answer.IsSuccessStatusCode)
             {
-                throw new SetupException($"{answer.RequestMessage?.RequestUri} says {(int)answer.StatusCode}.");
+                throw new SetupException($"{answer.RequestMessage?.RequestUri} returned {(int)answer.StatusCode}.");
             }
         }
     }

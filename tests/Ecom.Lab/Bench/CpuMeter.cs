@@ -3,23 +3,23 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Processor time of every process of an instance, and of this command, between two readings.</summary>
+/// <summary>Measures the CPU time of each process of an instance, and of this command, between two readings.</summary>
 internal sealed class CpuMeter(InstanceDirectory instance)
 {
     public const string Generator = "load generator";
     private const string Machine = "";
     private const double TicksPerSecond = 100;
 
-    // After many events, lists, profiles and forecasts are made for some time.
+    // After many events, lists, profiles and forecasts keep being computed for a while.
     private const double QuietCores = 0.4;
     private const int MostLooks = 6;
 
-    // Within two of them a service that fell idle has given its memory back.
+    // A service that becomes idle releases its memory within two of these intervals.
     private static readonly TimeSpan _look = TimeSpan.FromSeconds(10);
 
     private Dictionary<string, double> _before = [];
 
-    /// <summary>Cores that each process takes when nobody asks anything and what came before is worked off.</summary>
+    /// <summary>Waits for background work to finish, then returns the cores that each process uses when idle.</summary>
     public async Task<IReadOnlyDictionary<string, double>> IdleAsync(CancellationToken cancellation)
     {
         for (var look = 0; look < MostLooks; look++)
@@ -33,13 +33,11 @@ internal sealed class CpuMeter(InstanceDirectory instance)
         return await CoresAsync(_look, cancellation);
     }
 
-    /// <summary>Everything from here on counts.</summary>
+    /// <summary>Starts the measurement.</summary>
     public void Start() => _before = Read();
 
-    /// <summary>Processor seconds since <see cref="Start"/>, by name of process, most first.</summary>
-    /// <param name="others">
-    /// Seconds of everything else on the machine, the kernel's own threads included: how quiet it was.
-    /// </param>
+    /// <summary>Returns the CPU seconds since <see cref="Start"/> by process name, highest first.</summary>
+    /// <param name="others">The CPU seconds of everything else on the machine, including kernel threads.</param>
     public IReadOnlyDictionary<string, double> Stop(out double others)
     {
         var spent = Read().ToDictionary(
@@ -59,7 +57,7 @@ internal sealed class CpuMeter(InstanceDirectory instance)
 
     private Dictionary<string, double> Read()
     {
-        // The time of children that have ended is with their parent.
+        // The time of exited children is included in their parent's.
         var seconds = ProcessTree.Of(instance).ToDictionary(group => group.Key, group => group.Sum(SecondsOf));
         seconds[Generator] = Environment.CpuUsage.TotalTime.TotalSeconds;
         seconds[Machine] = MachineSeconds(File.ReadLines("/proc/stat").First());
@@ -79,7 +77,7 @@ internal sealed class CpuMeter(InstanceDirectory instance)
         }
     }
 
-    /// <summary>Own time and that of ended children, from <c>/proc/pid/stat</c>.</summary>
+    /// <summary>Parses the CPU time of a process and its exited children from <c>/proc/pid/stat</c>.</summary>
     internal static double ProcessSeconds(string stat) =>
         stat[(stat.LastIndexOf(')') + 2)..].Split(' ')[11..15].Sum(Number) / TicksPerSecond;
 

@@ -2,18 +2,18 @@ using System.Globalization;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Durations of a route's requests as the service itself measured them.</summary>
+/// <summary>The request durations of a route, as measured by the service.</summary>
 internal sealed class DurationHistogram
 {
     private const string Bucket = "http_server_request_duration_seconds_bucket{";
 
-    // Upper bounds in seconds, with the requests up to each.
+    // The cumulative request counts by upper bound in seconds.
     private readonly SortedDictionary<double, double> _upTo;
 
     private DurationHistogram(SortedDictionary<double, double> upTo) => _upTo = upTo;
 
     /// <param name="metrics">Prometheus text.</param>
-    /// <param name="route">The route's template; methods and statuses are put together.</param>
+    /// <param name="route">The route template. All methods and statuses are combined.</param>
     public static DurationHistogram Parse(string metrics, string route)
     {
         var upTo = new SortedDictionary<double, double>();
@@ -35,7 +35,8 @@ internal sealed class DurationHistogram
         _upTo.ToDictionary(pair => pair.Key, pair => pair.Value - earlier._upTo.GetValueOrDefault(pair.Key))));
 
     /// <summary>
-    /// Seconds that a share of requests stayed within, interpolated inside its bucket; the last bound if beyond it.
+    /// Returns a latency quantile in seconds, interpolated within its bucket. Beyond the last finite bound, returns
+    /// that bound.
     /// </summary>
     public double Quantile(double share)
     {

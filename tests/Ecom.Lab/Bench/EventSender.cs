@@ -4,8 +4,8 @@ using Ecom.Cli.Import;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Sends prepared bytes to ingestion, again where it asks to, and counts what it took.</summary>
-/// <remarks>Answers are not parsed: the statuses in them are counted.</remarks>
+/// <summary>Sends serialized events to ingestion with retries, and counts the accepted events.</summary>
+/// <remarks>Responses are not parsed. Only their status strings are counted.</remarks>
 internal sealed class EventSender : IDisposable
 {
     private const int MostAttempts = 60;
@@ -25,7 +25,7 @@ internal sealed class EventSender : IDisposable
         _http.DefaultRequestHeaders.Add("X-Api-Key", target.Key);
     }
 
-    /// <summary>Events that ingestion said are in its log: accepted, or duplicates of an attempt of ours.</summary>
+    /// <summary>The number of events that ingestion confirmed: accepted, or duplicates caused by a retry.</summary>
     public long Taken => Interlocked.Read(ref _taken);
 
     /// <summary>Requests that were sent again, after a 429, a 503 or a lost connection.</summary>
@@ -33,12 +33,12 @@ internal sealed class EventSender : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Sends until ingestion has judged it.</summary>
+    /// <summary>Sends a request and retries until ingestion has processed it.</summary>
     /// <param name="path">For example <c>v1/batch</c>.</param>
     /// <param name="body">JSON; not used after the task ends.</param>
-    /// <param name="events">Events in it.</param>
+    /// <param name="events">The number of events in the body.</param>
     /// <param name="cancellation">Stops waiting.</param>
-    /// <exception cref="SetupException">Ingestion refuses, or takes nothing for long.</exception>
+    /// <exception cref="SetupException">Ingestion rejects the request or stays unavailable.</exception>
     public async Task SendAsync(string path, ReadOnlyMemory<byte> body, int events, CancellationToken cancellation)
     {
         for (var attempt = 1; ; attempt++)
@@ -57,7 +57,7 @@ internal sealed class EventSender : IDisposable
 
             if (attempt == MostAttempts)
             {
-                throw new SetupException($"Ingestion takes nothing after {attempt} attempts: {problem}");
+                throw new SetupException($"Ingestion accepted nothing after {attempt} attempts: {problem}");
             }
 
             Interlocked.Increment(ref _retries);
@@ -84,7 +84,7 @@ internal sealed class EventSender : IDisposable
             var problem = $"{(int)answer.StatusCode} {System.Text.Encoding.UTF8.GetString(text)}";
             return answer.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
                 ? (0, problem, answer.Headers.RetryAfter?.Delta ?? TimeSpan.FromMilliseconds(250))
-                : throw new SetupException($"Ingestion refuses: {problem}");
+                : throw new SetupException($"Ingestion rejected the request: {problem}");
         }
         catch (Exception lost) when (lost is HttpRequestException or IOException
             || (lost is TaskCanceledException && !cancellation.IsCancellationRequested))
@@ -93,7 +93,7 @@ internal sealed class EventSender : IDisposable
         }
     }
 
-    // A duplicate at the first attempt is a mistake of the bench: no service would have any work with it.
+    // A duplicate on the first attempt is a benchmark bug, because it would cause no work in the services.
     private static int Count(ReadOnlySpan<byte> answer, bool isFirst) =>
         answer.Count("\"status\":\"accepted\""u8) + (isFirst ? 0 : answer.Count("\"status\":\"duplicate\""u8));
 }

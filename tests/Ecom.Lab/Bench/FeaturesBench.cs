@@ -8,8 +8,8 @@ using Ecom.Import.Sending;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// Online reads of entities with a year of history: one customer, the six entities of one payment (51 features), and
-/// 100 customers at once. Times are those that the service measured, read from its metrics.
+/// Benchmarks online reads of entities with a year of history: one customer, the six entities of a payment (51
+/// features), and 100 customers per request. Latencies come from the service's own metrics.
 /// </summary>
 internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
 {
@@ -24,7 +24,9 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
     private long _errors;
     private readonly BenchHistory _history = new(RandomNumberGenerator.GetHexString(8, lowercase: true));
 
-    /// <param name="perSecond">Reads a second of the first two kinds; of 100 customers a fiftieth.</param>
+    /// <param name="perSecond">
+    /// Reads per second for the first two kinds. The 100-customer read uses a fiftieth of this rate.
+    /// </param>
     /// <param name="duration">How long each kind is read.</param>
     /// <param name="report">Called with each stage.</param>
     /// <param name="cancellation">Stops the run.</param>
@@ -38,7 +40,7 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
             var verdicts = await gateway.SendEventsAsync(batch, cancellation);
             if (verdicts.FirstOrDefault(verdict => verdict.Status != Verdict.Accepted) is { } refused)
             {
-                throw new SetupException($"Ingestion refused an event of the benchmark: {refused.Reason}");
+                throw new SetupException($"Ingestion rejected an event of the benchmark: {refused.Reason}");
             }
         }
 
@@ -81,7 +83,7 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
         Func<long, HttpRequestMessage> request,
         CancellationToken cancellation)
     {
-        // The first reads find cold code and cold caches.
+        // Warm up the code and the caches first.
         await new OpenLoop(Lanes).RunAsync(perSecond, _warmUp, AskAsync, cancellation);
         var features = await AskAsync(0, 0, cancellation);
         var before = await ReadHistogramAsync(http, route, cancellation);
@@ -96,7 +98,7 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
             var text = await answer.Content.ReadAsByteArrayAsync(stopped);
             if (!answer.IsSuccessStatusCode)
             {
-                // An overloaded service refuses: that is a result too.
+                // An overloaded service rejects requests, which is also a result.
                 Interlocked.Increment(ref _errors);
                 return 0;
             }
@@ -108,7 +110,7 @@ internal sealed class FeaturesBench(SystemClient client, IngestionTarget target)
     private async Task<DurationHistogram> ReadHistogramAsync(
         HttpClient http, string route, CancellationToken cancellation)
     {
-        // The exporter gives the same answer for a while.
+        // The exporter caches its response briefly.
         await Task.Delay(_cache, cancellation);
         var text = await http.GetStringAsync(client.Address("feature-store", "/metrics"), cancellation);
         return DurationHistogram.Parse(text, route);

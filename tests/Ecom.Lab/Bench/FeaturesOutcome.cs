@@ -39,7 +39,7 @@ internal static class FeaturesOutcome
             ],
         };
 
-    /// <summary>One kind of read, as the client and as the service saw it.</summary>
+    /// <summary>The measurements of one kind of read, by the client and by the service.</summary>
     public sealed record Measured(LoadRun Load, DurationHistogram Server, int Features)
     {
         public double ServerMs(double share) =>

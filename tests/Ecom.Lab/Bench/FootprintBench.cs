@@ -5,7 +5,7 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Memory and processor use of the services at rest, and how long everything takes to start.</summary>
+/// <summary>Measures the memory and CPU use of idle services, and the start-up time of the system.</summary>
 internal sealed class FootprintBench(InstanceDirectory instance)
 {
     private const double KibibytesPerMebibyte = 1024;
@@ -16,7 +16,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
 
     /// <param name="cold">Stops everything first and times the start.</param>
     /// <param name="report">Called with each stage.</param>
-    /// <param name="cancellation">Leaves what has been started.</param>
+    /// <param name="cancellation">Stops the run. Processes that have started keep running.</param>
     public async Task<BenchResult> RunAsync(bool cold, Action<string> report, CancellationToken cancellation)
     {
         var ready = cold ? await RestartAsync(report, cancellation) : (double?)null;
@@ -26,7 +26,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
             throw new SetupException($"{string.Join(", ", down)} does not run. Run ./ecom up.");
         }
 
-        report("waiting until the system is at rest, and watching it");
+        report("waiting until the system is idle, then measuring");
         return ResultOf(services, await new CpuMeter(instance).IdleAsync(cancellation), ready);
     }
 
@@ -96,7 +96,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
 
     private static Memory Read(int process)
     {
-        // A process of another user or one that has ended shows nothing.
+        // The memory of another user's process or of an exited one cannot be read.
         try
         {
             return Parse(File.ReadAllText($"/proc/{process}/smaps_rollup"));

@@ -7,8 +7,8 @@ using Ecom.Lab.Bench.Faults;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// The first run of forecasts over a <see cref="LongTailShop"/>, learning included, and then what-if questions, in a
-/// system of its own that is deleted afterwards.
+/// Benchmarks the first forecast run over a <see cref="LongTailShop"/>, including training, and then what-if requests.
+/// Uses a temporary system.
 /// </summary>
 internal static class ForecastBench
 {
@@ -38,7 +38,7 @@ internal static class ForecastBench
             var lines = await LongTailShop.FillAsync(database, products, cancellation);
             var run = await ForecastAsync(trial, report, cancellation);
 
-            report("asking what-if");
+            report("sending what-if requests");
             var asked = await AskAsync(trial, await LongTailShop.ReadSampleAsync(database, cancellation), cancellation);
             var bare = await BareEndpoint.MeasureAsync(
                 trial.Client.Address(Service), QuestionsPerSecond, Lanes, cancellation);

@@ -9,15 +9,16 @@ using Ecom.Cli.Import;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// From an event's HTTP request to its online feature, under load: probes of fresh customers go along with a steady
-/// stream of batches, and each is read until its view counts.
+/// Measures the delay from an event's HTTP request to its online feature under load. Probe events of new customers are
+/// sent alongside a steady stream, and each is polled until its view is counted.
 /// </summary>
 internal sealed class FreshnessBench(SystemClient client, IngestionTarget target)
 {
     private const double ProbesPerSecond = 20;
     private const int Lanes = 200;
 
-    // Reading every probe that waits would be a load that grows with the delay. Taking turns can only add to a time.
+    // Polling all waiting probes would add load that grows with the delay. Limiting concurrency can only overestimate a
+    // time.
     private const int ReadAtOnce = 2;
     private const string Counter = "customer_views_30d";
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(20);
@@ -27,7 +28,7 @@ internal sealed class FreshnessBench(SystemClient client, IngestionTarget target
     private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
     private long _missing;
 
-    /// <param name="load">The stream besides the probes; a rate of 0 is none.</param>
+    /// <param name="load">The background load; a rate of 0 disables it.</param>
     /// <param name="report">Called with each stage.</param>
     /// <param name="cancellation">Stops the run.</param>
     public async Task<BenchResult> RunAsync(

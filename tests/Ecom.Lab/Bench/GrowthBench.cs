@@ -5,9 +5,9 @@ using Ecom.Lab.Bench.Faults;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// What an event, a read, a decision and each job cost with a short history and with a long one. Each history has a
-/// system of its own, and the two are measured in turns: in the hour that the long one takes to fill, a machine's speed
-/// changes by more than the growth that is looked for.
+/// Compares the cost of an event, a read, a decision and each job between a short and a long history. Each history has
+/// its own system, and the two are measured alternately, because a machine's speed varies more during the hour of
+/// loading than the growth being measured.
 /// </summary>
 internal static class GrowthBench
 {
@@ -15,10 +15,10 @@ internal static class GrowthBench
 
     private static readonly Dictionary<string, string> _variables = new()
     {
-        // Code is optimised after a few calls: else the short history would pay for it, and hide what grows.
+        // Optimise code after a few calls, or the short history would pay for the warm-up and hide any growth.
         ["DOTNET_TC_CallCountThreshold"] = "8",
 
-        // The default refuses to train on more than about nine million events.
+        // The default limit rejects training on more than about nine million events.
         ["Training__MemoryLimitMegabytes"] = "4096",
     };
 
@@ -50,8 +50,8 @@ internal static class GrowthBench
     }
 
     /// <summary>
-    /// The costs of two things that take turns. The first turn only warms them up, and one that finds no cost was
-    /// disturbed and is done again.
+    /// Measures two costs alternately. The first round is a warm-up, and a round without a positive cost was disturbed
+    /// and is repeated.
     /// </summary>
     internal static async Task<IReadOnlyList<Turn>> InTurnsAsync(Func<Task<double>> first, Func<Task<double>> second)
     {
@@ -69,7 +69,9 @@ internal static class GrowthBench
         return turns;
     }
 
-    /// <summary>The same for jobs: every job that either has, with the turns in which it ended in both.</summary>
+    /// <summary>
+    /// Measures jobs alternately. Returns every job of either system, with the rounds in which it finished in both.
+    /// </summary>
     internal static async Task<Dictionary<string, IReadOnlyList<Turn>>> JobsInTurnsAsync(
         Func<Task<IReadOnlyDictionary<string, double>>> first, Func<Task<IReadOnlyDictionary<string, double>>> second)
     {

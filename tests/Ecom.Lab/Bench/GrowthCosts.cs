@@ -1,26 +1,28 @@
 namespace Ecom.Lab.Bench;
 
-/// <summary>One figure of the system with the short history, and of that with the long one right after it.</summary>
+/// <summary>
+/// A measurement of the short-history system, and that of the long-history system taken right after it.
+/// </summary>
 internal readonly record struct Turn(double Short, double Long);
 
-/// <summary>What everything cost with the two lengths of history.</summary>
+/// <summary>The costs measured with the short and the long history.</summary>
 internal sealed record GrowthCosts
 {
-    // A job that finds nothing to do takes some milliseconds, more or less.
+    // A job without work still takes a few milliseconds, so differences below this are noise.
     private const double NoticedMilliseconds = 20;
 
     private static readonly BenchTarget _growth = new(1.2, 1.05, AtLeast: false);
 
-    /// <summary>What was found once and has no bar, such as the length of the history.</summary>
+    /// <summary>Single measurements without a target, such as the length of the history.</summary>
     public required IReadOnlyDictionary<string, Turn> Facts { get; init; }
 
-    /// <summary>How fast the machine was.</summary>
+    /// <summary>The reference request rate of the machine.</summary>
     public required Turn BarePerSecond { get; init; }
 
-    /// <summary>Processor time of one of each kind.</summary>
+    /// <summary>The CPU time per operation, by kind.</summary>
     public required IReadOnlyDictionary<string, IReadOnlyList<Turn>> Microseconds { get; init; }
 
-    /// <summary>How long each job took on average, in the turns in which it ended in both systems.</summary>
+    /// <summary>The mean duration of each job, in the rounds in which it finished in both systems.</summary>
     public required IReadOnlyDictionary<string, IReadOnlyList<Turn>> JobMilliseconds { get; init; }
 
     /// <summary>The result of the short history, and that of the long one.</summary>
@@ -46,7 +48,7 @@ internal sealed record GrowthCosts
             Targets = rows.ToDictionary(row => row.Key, _ => _growth),
             Notes =
             [
-                "ratio: the largest growth of what is asked since the short history.",
+                "ratio: the largest growth of a request's cost since the short history.",
                 $"A job that takes less than {NoticedMilliseconds} ms counts as taking that.",
                 .. JobMilliseconds.Where(job => job.Value.Count == 0)
                     .Select(job => $"Not compared: {job.Key} did not end within a turn in both systems."),
@@ -55,7 +57,7 @@ internal sealed record GrowthCosts
 
         double CostOf(IReadOnlyList<Turn> turns) => Math.Round(Median.Of(turns.Select(cost)));
 
-        // Each turn is compared with itself: the machine's speed changes from one to the next.
+        // Compare within each round, because the machine's speed changes between rounds.
         double GrowthOf(IReadOnlyList<Turn> turns, double least) => Math.Round(
             Median.Of(turns.Select(turn => Math.Max(least, cost(turn)) / Math.Max(least, turn.Short))), 2);
     }

@@ -7,8 +7,8 @@ using Ecom.Lab.Bench.Faults;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// Gives one system a history and finds what things cost there. What is asked costs processor time of all processes; a
-/// job costs how long it takes.
+/// Loads a history into one system and measures its costs: the CPU time of all processes for requests, and the duration
+/// for jobs.
 /// </summary>
 internal sealed class GrowthProbe(TrialSystem trial)
 {
@@ -16,7 +16,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
     private const int CustomersForJobs = 10;
     private const string Customers = "select customer_id from profiling.profiles order by md5(customer_id) limit 500";
 
-    // About a thousand places, evenly spread over the log, in no order.
+    // About a thousand positions, evenly spread over the log and shuffled.
     private const string Cursors = """
         select transaction_id::text || '-' || position from ingestion.events
         where position % (select max(position) / 1000 + 1 from ingestion.events) = 0
@@ -33,7 +33,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
     private string[] _customers = [];
     private string[] _cursors = [];
 
-    /// <summary>What can be asked. Events come last, since they add to the history.</summary>
+    /// <summary>The operations that can be measured. Events come last, since they add to the history.</summary>
     public static IReadOnlyList<string> Rows { get; } =
         ["features", "profile", "recommendations", "decision", "logPage", "event"];
 
@@ -46,7 +46,9 @@ internal sealed class GrowthProbe(TrialSystem trial)
     /// <summary>How long the first lists, segments, rules and forecasts took.</summary>
     public TimeSpan FirstDecisions { get; private set; }
 
-    /// <summary>Fills up to that many events with a shop's mix, and puts the same kinds of models in force.</summary>
+    /// <summary>
+    /// Loads typical shop events up to the given count and activates the same kinds of models in each system.
+    /// </summary>
     public async Task PrepareAsync(double events, Action<string> report, CancellationToken cancellation)
     {
         var stored = await ListAsync("select count(*)::text from ingestion.events", cancellation);
@@ -62,7 +64,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
 
         watch.Restart();
 
-        // Whatever the gate said: both systems must do the same work.
+        // Promote regardless of the quality gate, because both systems must do the same work.
         if (await trial.Client.GetAsync("training", "/v1/models/recommendation/champion", cancellation) is null)
         {
             await trial.Client.PostAsync(
@@ -75,7 +77,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
             TrialModel.Make(seed: 1, TimeProvider.System.GetUtcNow(), cancellation), cancellation);
     }
 
-    /// <summary>Chooses what to ask for and waits for the system to come to rest.</summary>
+    /// <summary>Chooses the entities to request and waits until the system is idle.</summary>
     public async Task BeginAsync(CancellationToken cancellation)
     {
         _cursors = await ListAsync(Cursors, cancellation);
@@ -83,7 +85,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
         await new CpuMeter(trial.Instance).IdleAsync(cancellation);
     }
 
-    /// <summary>Microseconds for one of <see cref="Rows"/>, from a few seconds of it.</summary>
+    /// <summary>Measures the CPU microseconds of one of the <see cref="Rows"/> over a few seconds.</summary>
     public async Task<double> CostAsync(string row, CancellationToken cancellation)
     {
         using var http = trial.Client.Connect();
@@ -116,13 +118,15 @@ internal sealed class GrowthProbe(TrialSystem trial)
         return bare.Sent / bare.Seconds;
     }
 
-    /// <summary>Starts the services again, so that every job looks for work every few seconds.</summary>
+    /// <summary>Restarts the services so that every job polls for work every few seconds.</summary>
     public Task HurryJobsAsync(IReadOnlyDictionary<string, string> variables, CancellationToken cancellation) =>
         trial.RestartWithAsync(
             new Dictionary<string, string>(variables) { ["ECOM_TEST_JOB_SECONDS"] = $"{_jobInterval.Seconds}" },
             cancellation);
 
-    /// <summary>Gives the jobs a small shop to work on. Mean milliseconds of a look, by service and job.</summary>
+    /// <summary>
+    /// Loads a small shop for the jobs to process. Returns the mean milliseconds per cycle, by service and job.
+    /// </summary>
     public async Task<IReadOnlyDictionary<string, double>> JobsAsync(CancellationToken cancellation)
     {
         var before = await JobTimes.ReadAsync(trial.Client, cancellation);

@@ -5,10 +5,10 @@ using System.Text;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// One kept connection that asks and reads answers, with as little work of its own as can be: the generator shares the
-/// processors with what it measures.
+/// A minimal HTTP client on one persistent connection. It does as little work as possible, because the load generator
+/// shares the CPUs with the system under test.
 /// </summary>
-/// <remarks>Reads whole answers, of stated length or in chunks. One request at a time.</remarks>
+/// <remarks>Supports fixed-length and chunked responses, one request at a time.</remarks>
 internal sealed class HttpLane : IDisposable
 {
     private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
@@ -17,7 +17,7 @@ internal sealed class HttpLane : IDisposable
 
     public void Dispose() => _socket.Dispose();
 
-    /// <param name="address">Of the service.</param>
+    /// <param name="address">The address of the service.</param>
     /// <param name="cancellation">Stops connecting.</param>
     public static async Task<HttpLane> ConnectAsync(Uri address, CancellationToken cancellation)
     {
@@ -40,9 +40,9 @@ internal sealed class HttpLane : IDisposable
         return [.. head, .. json];
     }
 
-    /// <summary>Asks and waits for the whole answer.</summary>
+    /// <summary>Sends a request and waits for the complete response.</summary>
     /// <returns>Bytes of the body.</returns>
-    /// <exception cref="SetupException">The answer is not 200, or the connection is lost.</exception>
+    /// <exception cref="SetupException">The status is not 200, or the connection is lost.</exception>
     public async ValueTask<int> AskAsync(ReadOnlyMemory<byte> request, CancellationToken cancellation)
     {
         await _socket.SendAsync(request, cancellation);
@@ -57,7 +57,7 @@ internal sealed class HttpLane : IDisposable
         if (!_buffer.AsSpan(0, _filled).StartsWith("HTTP/1.1 200"u8))
         {
             throw new SetupException(
-                $"{Encoding.ASCII.GetString(request.Span).Split('\r')[0]} is answered by "
+                $"{Encoding.ASCII.GetString(request.Span).Split('\r')[0]} returned "
                 + Encoding.UTF8.GetString(_buffer, 0, Math.Min(_filled, 600)));
         }
 
@@ -79,7 +79,7 @@ internal sealed class HttpLane : IDisposable
         return _filled - end;
     }
 
-    /// <summary>The body of the last answer, marks of chunks included.</summary>
+    /// <summary>The raw text of the last response, including headers and chunk markers.</summary>
     public string LastAnswer => Encoding.UTF8.GetString(_buffer, 0, _filled);
 
     private static int? LengthIn(ReadOnlySpan<byte> head)

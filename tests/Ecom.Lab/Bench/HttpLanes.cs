@@ -1,6 +1,6 @@
 namespace Ecom.Lab.Bench;
 
-/// <summary>Connections to one address that ask the same questions in turn.</summary>
+/// <summary>A pool of connections to one address that cycle through a fixed list of requests.</summary>
 internal sealed class HttpLanes(HttpLane[] connections, byte[][] requests) : IDisposable
 {
     private long _bytes;

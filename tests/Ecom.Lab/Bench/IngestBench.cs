@@ -8,8 +8,8 @@ using Ecom.Cli.Infrastructure;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// How many events a second are accepted and processed to features, with every one accounted for: the run's own
-/// customers have, in the end, exactly as many views as events were accepted. And what an event costs each process.
+/// Measures how many events per second are accepted and processed into features, and the CPU cost per event of each
+/// process. Verifies that the run's customers end up with exactly one view per accepted event.
 /// </summary>
 internal sealed class IngestBench(SystemClient client, IngestionTarget target, InstanceDirectory instance)
 {
@@ -40,12 +40,12 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
         var processed = watch.Elapsed.TotalSeconds;
         var spent = meter.Stop(out var others);
 
-        // Counted when all is done: an event that counts twice may do so late.
+        // Count after everything is done, because a double count may happen late.
         var counted = await CountViewsAsync(run, cancellation);
         return Result(options, sender, load, bare, new Outcome(counted, featuresAt, processed, others, spent));
     }
 
-    /// <summary>Views of the run's customers over HTTP, at a rate.</summary>
+    /// <summary>Sends product views of the run's customers over HTTP at the configured rate.</summary>
     public static async Task<LoadRun> SendAsync(
         string run, IngestOptions options, EventSender sender, CancellationToken cancellation)
     {
@@ -101,7 +101,7 @@ internal sealed class IngestBench(SystemClient client, IngestionTarget target, I
         };
     }
 
-    // Until the counters hold every event, or the backlog is long gone and they still do not.
+    // Waits until the counters include every event, or until they stop changing.
     private async Task<double> WatchFeaturesAsync(
         string run, long accepted, Stopwatch watch, CancellationToken cancellation)
     {

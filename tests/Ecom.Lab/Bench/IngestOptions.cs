@@ -1,6 +1,6 @@
 namespace Ecom.Lab.Bench;
 
-/// <summary>How events are offered.</summary>
+/// <summary>The load options for sending events.</summary>
 internal sealed record IngestOptions
 {
     /// <summary>How long events are sent.</summary>
@@ -9,9 +9,9 @@ internal sealed record IngestOptions
     /// <summary>Events in a request, 1 to 500.</summary>
     public required int BatchSize { get; init; }
 
-    /// <summary>Most requests in flight.</summary>
+    /// <summary>The maximum number of requests in flight.</summary>
     public required int Senders { get; init; }
 
-    /// <summary>Events a second; 0 as fast as answers come.</summary>
+    /// <summary>Events per second; 0 for unlimited.</summary>
     public required double Rate { get; init; }
 }

@@ -5,7 +5,7 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>How often the jobs of all services have run, and how long that took, since the services started.</summary>
+/// <summary>The run counts and total durations of all services' jobs since the services started.</summary>
 /// <param name="Runs">Seconds and number of runs, by service and job.</param>
 internal sealed partial record JobTimes(IReadOnlyDictionary<string, (double Seconds, double Count)> Runs)
 {
@@ -33,7 +33,7 @@ internal sealed partial record JobTimes(IReadOnlyDictionary<string, (double Seco
             run => run.Key,
             run => 1_000 * (run.Now.Seconds - run.Before.Seconds) / (run.Now.Count - run.Before.Count));
 
-    /// <summary>The jobs in an answer of <c>/metrics</c>.</summary>
+    /// <summary>Parses the job timings in a <c>/metrics</c> response.</summary>
     internal static IEnumerable<(string Job, double Seconds, double Count)> Read(string metrics) =>
         Line().Matches(metrics)
             .GroupBy(line => line.Groups["job"].Value)

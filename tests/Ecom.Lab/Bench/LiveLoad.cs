@@ -7,8 +7,8 @@ using Ecom.Lab.Bench.Fraud;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// As many reads or writes as feature-store or fraud takes (closed loop). A write of fraud is a decision; one of
-/// feature-store is a view, and counts when it has become a feature.
+/// Measures the maximum read or write rate of feature-store or fraud in a closed loop. A fraud write is a decision. A
+/// feature-store write is a view, which counts once it has become a feature.
 /// </summary>
 internal sealed class LiveLoad(
     SystemClient client, IngestionTarget target, string service, string readKey, string assessKey)
@@ -25,7 +25,7 @@ internal sealed class LiveLoad(
 
     private bool IsFraud => service == "fraud";
 
-    /// <summary>Reads a second, of all features of customers that the first writes made.</summary>
+    /// <summary>Returns the reads per second of all features of the customers created by the first writes.</summary>
     public async Task<double> ReadAsync(TimeSpan duration, CancellationToken cancellation)
     {
         var address = client.Address(service);
@@ -61,7 +61,7 @@ internal sealed class LiveLoad(
         }
     }
 
-    // Each lane has customers of its own, and each of its batches one view of each.
+    // Each lane has its own customers, and each batch has one view per customer.
     private string RunOf(int lane) => $"{_run}{lane:D2}";
 
     private PaymentStream Payments() => new(_run, seed: 1);

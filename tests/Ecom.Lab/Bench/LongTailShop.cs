@@ -8,7 +8,7 @@ namespace Ecom.Lab.Bench;
 /// </summary>
 internal static class LongTailShop
 {
-    // A product's number is its rank in sales; its id says nothing of that.
+    // A product's number is its sales rank, and its id is unrelated to that rank.
     private const string Catalogue = """
         set search_path = forecasting;
         set time zone 'UTC';
@@ -30,7 +30,7 @@ internal static class LongTailShop
         where (shelf + week) % 8 = 0;
         """;
 
-    // Each day gives a product some chances of an order, and a hash decides each: every run has the same shop.
+    // Each product has several chances of an order per day. A hash decides each one, so every run has the same shop.
     private const string Sales = """
         insert into order_lines (order_id, product_id, day, placed_at, units, revenue, list_revenue, cost)
         select order_id, product_id, day, day + time '12:00', units, units * price * (10 - 2 * promoted) / 10,
@@ -48,7 +48,7 @@ internal static class LongTailShop
         order by day
         """;
 
-    // Of all ranks. Another price can be tried only where it is known how demand follows it.
+    // Sample across all ranks. A what-if price needs a known elasticity.
     private const string Sample = """
         select array(
             select product_id from forecasting.forecasts where elasticity is not null order by product_id limit 1000)

@@ -2,25 +2,25 @@ using System.Diagnostics;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Sends requests at intended times, whether or not earlier ones have been answered.</summary>
+/// <summary>Sends requests on a fixed schedule, whether or not earlier ones have completed.</summary>
 /// <remarks>
-/// Latency counts from the intended time, so a system that falls behind cannot hide it: a request that had to wait for
-/// a free lane, or was never sent, carries its waiting. Late ones may start up to two seconds after the end: a pause
-/// of the machine in the last moment says nothing about the system. At a rate of 0 the loop is closed: each lane sends
-/// as soon as it has its answer.
+/// Latency is measured from the scheduled time, so it includes waiting for a free lane, even for requests that were
+/// never sent. Late requests may start up to two seconds after the end, so that a final pause of the machine does not
+/// count against the system. At a rate of 0 the loop is closed: each lane sends as soon as it has its response.
 /// </remarks>
-/// <param name="lanes">Most requests in flight.</param>
+/// <param name="lanes">The maximum number of requests in flight.</param>
 internal sealed class OpenLoop(int lanes)
 {
     private static readonly TimeSpan _shortestSleep = TimeSpan.FromMilliseconds(1);
 
-    /// <summary>How long after the end those that are late may still begin.</summary>
+    /// <summary>How long after the end late requests may still start.</summary>
     public TimeSpan Lateness { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <param name="perSecond">Requests a second; 0 as fast as answers come.</param>
-    /// <param name="duration">How long requests are due.</param>
+    /// <param name="perSecond">Requests per second; 0 for unlimited.</param>
+    /// <param name="duration">The period over which requests are scheduled.</param>
     /// <param name="request">
-    /// Sends one and waits for its answer; is given the lane (one request at a time in each) and its number.
+    /// Sends one request and waits for its response. Receives the lane, which handles one request at a time, and the
+    /// request number.
     /// </param>
     /// <param name="cancellation">Stops the run.</param>
     public async Task<LoadRun> RunAsync(
@@ -72,7 +72,7 @@ internal sealed class OpenLoop(int lanes)
     }
 }
 
-/// <summary>What a load run came to.</summary>
+/// <summary>The result of a load run.</summary>
 internal sealed record LoadRun
 {
     public required long Sent { get; init; }
@@ -80,15 +80,15 @@ internal sealed record LoadRun
     /// <summary>Requests that were due and never begun, since all lanes were busy.</summary>
     public required long Unsent { get; init; }
 
-    /// <summary>From the first intended time to the last answer.</summary>
+    /// <summary>The time from the first scheduled request to the last response.</summary>
     public required double Seconds { get; init; }
 
     public double PerSecond => Sent / Seconds;
 
-    /// <summary>From intended time to answer; for what was never sent, at least its wait.</summary>
+    /// <summary>The times from schedule to response. Unsent requests count with their waiting time.</summary>
     public required Latencies LatenciesMs { get; init; }
 
-    /// <summary>Null if the system kept up with the rate; else a sentence for the user.</summary>
+    /// <summary>A warning if the system did not keep up with the rate; null otherwise.</summary>
     public string? FellBehind => Unsent == 0
         ? null
         : $"The system did not keep up: {Unsent:N0} of {Sent + Unsent:N0} requests were never sent, all lanes busy.";

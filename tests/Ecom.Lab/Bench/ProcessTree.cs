@@ -3,7 +3,7 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>The processes of an instance with all that they started, by the name of whatever started them.</summary>
+/// <summary>Lists the processes of an instance and their descendants, grouped by service or server name.</summary>
 /// <remarks>A server's workers may overwrite their environment, so they are found as children.</remarks>
 internal static class ProcessTree
 {

@@ -3,7 +3,7 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Profiles with their predictions, each time of another customer.</summary>
+/// <summary>Benchmarks reads of profiles with predictions, with a different customer for each request.</summary>
 internal sealed class ProfilesBench(SystemClient client)
 {
     private const int Lanes = 64;
@@ -25,7 +25,7 @@ internal sealed class ProfilesBench(SystemClient client)
         report($"{perSecond:N0} profiles/s of {customers.Count:N0} customers for {duration.TotalSeconds:0} s");
         using var http = client.Connect();
 
-        // The first reads find cold code.
+        // Warm up the code first.
         await new OpenLoop(Lanes).RunAsync(perSecond, _warmUp, AskAsync, cancellation);
         _errors = 0;
         var load = await new OpenLoop(Lanes).RunAsync(perSecond, duration, AskAsync, cancellation);
@@ -67,7 +67,7 @@ internal sealed class ProfilesBench(SystemClient client)
         Notes = load.FellBehind is { } behind ? [behind] : [],
     };
 
-    // The addresses of their profiles.
+    // Returns the profile URLs of customers with predictions.
     private async Task<IReadOnlyList<Uri>> PredictedAsync(CancellationToken cancellation)
     {
         var found = new List<Uri>();

@@ -10,11 +10,10 @@ using Ecom.Cli.Import;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// From an event's HTTP request to what follows from it: what a customer buys is gone from every placement that showed
-/// it; what a customer looks at changes the list of the front page; an order changes what the customer's profile
-/// predicts.
+/// Measures the delay from an event's HTTP request to its effect: a purchased product disappears from every placement,
+/// a view changes the home page list, and an order changes the customer's prediction.
 /// </summary>
-/// <remarks>One customer after the other, each asked only for one thing: reactions do not mix.</remarks>
+/// <remarks>Customers are processed one at a time, each for one kind of event, so that effects do not mix.</remarks>
 internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
 {
     private const int Longest = 50;
@@ -26,9 +25,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
     private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
     private readonly List<string> _missing = [];
 
-    /// <param name="customers">
-    /// Customers who buy, as many others who look, and as many whose prediction is followed.
-    /// </param>
+    /// <param name="customers">The number of customers for each of purchases, views and predictions.</param>
     /// <param name="report">Called with each stage.</param>
     /// <param name="cancellation">Stops the run.</param>
     public async Task<BenchResult> RunAsync(int customers, Action<string> report, CancellationToken cancellation)
@@ -103,7 +100,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
         Notes =
         [
             .. _missing.Take(5),
-            .. bought.Count + viewed.Count == 0 ? ["No customer has a list of the model's."] : Array.Empty<string>(),
+            .. bought.Count + viewed.Count == 0 ? ["No customer has a personal list."] : Array.Empty<string>(),
             .. predicted.Count == 0 ? ["No customer is predicted: train purchases."] : Array.Empty<string>(),
         ],
     };
@@ -157,8 +154,8 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
         IReadOnlyList<Shown> list,
         CancellationToken cancellation)
     {
-        // Another view of what the customer knows already may change nothing: products that are no reason yet, and
-        // several of them.
+        // Viewing a product that the customer already knows may change nothing, so view several that are not yet a
+        // reason for a recommendation.
         var known = list.Select(item => item.Because).ToHashSet();
         string[] products =
         [
@@ -184,7 +181,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
         return null;
     }
 
-    // Customers who were predicted before order again.
+    // Customers who already have a prediction place another order.
     private async Task<List<double>> PredictAsync(
         EventSender sender,
         HttpClient reader,
@@ -240,7 +237,8 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
                 : null;
     }
 
-    // Rotation and exploration change an answer without any event: only what the model says of a product counts.
+    // Rotation and exploration change a response without any event, so compare only the model's output for each
+    // product.
     private static bool IsOther(IReadOnlyList<Shown> before, IReadOnlyList<Shown> now)
     {
         var known = before.ToDictionary(item => item.ProductId);
@@ -248,7 +246,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
             || !now.Any(item => known.ContainsKey(item.ProductId));
     }
 
-    // What the customer's own list holds.
+    // Returns only the personal recommendations.
     private async Task<IReadOnlyList<Shown>> FrontPageAsync(
         HttpClient reader, string customer, CancellationToken cancellation) =>
         [.. (await AskAsync(reader, customer, Home, anchor: null, cancellation)).Where(item => item.IsOwn)];
@@ -270,7 +268,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
             item["source"]?.GetValue<string>() == "personal"))];
     }
 
-    // Those that leave out what was bought.
+    // Returns the placements that exclude purchased products.
     private async Task<string[]> PlacementsAsync(CancellationToken cancellation) =>
         [.. ((await client.GetAsync("recommendation", "/v1/placements", cancellation)) as JsonArray ?? [])
             .Where(row => row?["settings"]?["excludeBought"]?.GetValue<bool>() is true)
@@ -299,7 +297,7 @@ internal sealed class ReactionBench(SystemClient client, IngestionTarget target)
 
     private sealed record Predicted(long Orders, double? Buys)
     {
-        // All customers are predicted again now and then: only with the order it is a reaction.
+        // Predictions are also refreshed periodically, so a change counts only together with the new order.
         public bool Follows(Predicted before) => Orders > before.Orders && Buys is not null && Buys != before.Buys;
     }
 

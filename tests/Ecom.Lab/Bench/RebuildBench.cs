@@ -14,7 +14,7 @@ internal sealed class RebuildBench(SystemClient client, IngestionTarget target, 
     private static readonly BenchTarget _speed = new(20_000, 40_000, AtLeast: true);
     private static readonly BenchTarget _share = new(0.7, 0.85, AtLeast: true);
 
-    // A generation is filled when every replica has had time to notice it; the job looks for that every second.
+    // A generation is built once every replica has had time to notice it. The job polls for that every second.
     private static readonly TimeSpan _forReplicas = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan _untilFilling = _forReplicas + TimeSpan.FromSeconds(1);
 
@@ -24,10 +24,10 @@ internal sealed class RebuildBench(SystemClient client, IngestionTarget target, 
     private readonly List<string> _notes =
         ["Shares: throughput during a rebuild, of the reference without one; ratio: the smallest of them."];
 
-    /// <param name="services">Of <see cref="Rebuild.Comparable"/>.</param>
+    /// <param name="services">A subset of <see cref="Rebuild.Comparable"/>.</param>
     /// <param name="window">How long reads, and writes, are measured each time.</param>
     /// <param name="report">Called with each stage.</param>
-    /// <param name="cancellation">Stops the run; a rebuild goes on.</param>
+    /// <param name="cancellation">Stops the run. A started rebuild continues.</param>
     public async Task<BenchResult> RunAsync(
         IReadOnlyList<string> services, TimeSpan window, Action<string> report, CancellationToken cancellation)
     {
@@ -37,7 +37,7 @@ internal sealed class RebuildBench(SystemClient client, IngestionTarget target, 
             await new ServiceGenerations(client, service).AwaitRestAsync(report, cancellation);
         }
 
-        // All of these first: after a load the system is not idle for some time.
+        // Measure all idle rebuilds first, because the system stays busy for a while after a load.
         foreach (var service in services)
         {
             await MeasureIdleAsync(service, report, cancellation);

@@ -10,8 +10,8 @@ using Ecom.Cli.Verify;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// How soon every answer is whole after the system was stopped and started, and after its Redis was killed under load;
-/// then whether the services still agree with the event log, and bit for bit with a full rebuild.
+/// Measures the time to full recovery after a system restart and after Redis is killed under load. Then verifies that
+/// the services match the event log and, bit for bit, a full rebuild.
 /// </summary>
 internal sealed class RestartBench(
     SystemClient client, IngestionTarget target, InstanceDirectory instance, TimeProvider clock)
@@ -28,9 +28,9 @@ internal sealed class RestartBench(
 
     private readonly string _run = RandomNumberGenerator.GetHexString(8, lowercase: true);
 
-    /// <param name="rounds">How often both are done; the median counts.</param>
+    /// <param name="rounds">The number of rounds, of which the median is reported.</param>
     /// <param name="report">Called with each stage.</param>
-    /// <param name="cancellation">Leaves the system as it is then.</param>
+    /// <param name="cancellation">Stops the run and leaves the system in its current state.</param>
     /// <exception cref="SetupException">Redis runs elsewhere, or the system does not start.</exception>
     public async Task<BenchResult> RunAsync(int rounds, Action<string> report, CancellationToken cancellation)
     {
@@ -55,7 +55,7 @@ internal sealed class RestartBench(
             report($"round {all.Count} of {rounds}: {all[^1]}");
         }
 
-        report("comparing answers with the event log");
+        report("comparing the services with the event log");
         var verified = await new Verification(instance, clock).RunAsync(Sample, _ => { }, cancellation);
         return ResultOf(bare, all, verified, await RebuildAsync(report, cancellation));
     }
@@ -112,7 +112,7 @@ internal sealed class RestartBench(
         },
         Notes =
         [
-            "readySeconds: from starting until every service is ready; wholeSeconds: from then until no answer "
+            "readySeconds: from starting until every service is ready; wholeSeconds: from then until nothing "
                 + "is degraded; redisWholeSeconds: the same from killing Redis, with 500 events/s, while the "
                 + "services still compile their code; redisWholeAgainSeconds: from a second kill soon after.",
         ],
@@ -135,7 +135,7 @@ internal sealed class RestartBench(
 
     private async Task<TimeSpan> KillRedisAsync(EcomSystem system, Wholeness whole, CancellationToken cancellation)
     {
-        // With ids of its own, or ingestion would drop it as duplicates of the round before.
+        // Use new ids, or ingestion would drop the events as duplicates of the previous round.
         var load = SendAsync(RandomNumberGenerator.GetHexString(8, lowercase: true), _load, cancellation);
         await Task.Delay(TimeSpan.FromSeconds(2), cancellation);
         var watch = Stopwatch.StartNew();
@@ -162,7 +162,7 @@ internal sealed class RestartBench(
     {
         public override string ToString() => string.Create(
             CultureInfo.InvariantCulture,
-            $"ready after {Ready:N1} s, whole {Whole:N1} s later; "
-                + $"whole {RedisWhole:N1} s and {RedisWholeAgain:N1} s after two kills of Redis");
+            $"ready after {Ready:N1} s, recovered {Whole:N1} s later; "
+                + $"recovered {RedisWhole:N1} s and {RedisWholeAgain:N1} s after two kills of Redis");
     }
 }

@@ -6,8 +6,8 @@ using Ecom.Simulator;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// Recommendations for many customers with everything on, as fast as they come (closed loop) in turns with a bare
-/// endpoint that does one Redis GET and returns as many bytes; then at a fixed rate (open loop).
+/// Benchmarks recommendations for many customers with all features enabled. First runs a closed loop, alternating with
+/// a bare endpoint that does one Redis GET of the same size, and then an open loop at a fixed rate.
 /// </summary>
 internal sealed class ServeBench(SystemClient client, IngestionTarget target, InstanceDirectory instance)
 {
@@ -17,8 +17,8 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
     private static readonly TimeSpan _warmUp = TimeSpan.FromSeconds(6);
 
     /// <param name="perSecond">Rate of the open loop.</param>
-    /// <param name="duration">How long each kind is asked, in all.</param>
-    /// <param name="turns">Turns of service and reference that the duration is cut into.</param>
+    /// <param name="duration">The total duration of each measurement.</param>
+    /// <param name="turns">The number of alternations between the service and the reference.</param>
     /// <param name="report">Called with each stage.</param>
     /// <param name="cancellation">Stops the run.</param>
     public async Task<BenchResult> RunAsync(
@@ -32,7 +32,7 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
         var requests = Requests(address, shop, target.Key);
         using var service = await HttpLanes.OpenAsync(address, Lanes, requests, cancellation);
         var first = await FirstAnswersAsync(service, cancellation);
-        report($"warming up: {requests.Length:N0} different questions");
+        report($"warming up: {requests.Length:N0} different requests");
         await service.RunAsync(0, _warmUp, cancellation);
         var bytes = service.MeanBytes;
 
@@ -43,7 +43,7 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
             [HttpLane.Request(yardstick.Address, BareRedisEndpoint.Path, key: null)],
             cancellation);
         await bare.RunAsync(0, _warmUp, cancellation);
-        report($"closed loop, {Lanes} in flight, {turns} turns with the bare endpoint, answers of {bytes:N0} bytes");
+        report($"closed loop, {Lanes} in flight, {turns} turns with the bare endpoint, responses of {bytes:N0} bytes");
         var (asked, plain) = (new List<LoadRun>(), new List<LoadRun>());
         for (var turn = 0; turn < turns; turn++)
         {
@@ -58,7 +58,8 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
         return Result(bytes, asked, plain, first, open, openBare);
     }
 
-    // A thousand in a second. The generator's own code is warmed on another service, so that it is not what is slow.
+    // Sends a thousand requests in one second. The generator is warmed up on another service first, so that it is not
+    // the bottleneck.
     private async Task<LoadRun> FirstAnswersAsync(HttpLanes service, CancellationToken cancellation)
     {
         var (other, second) = (client.Address("ingestion"), TimeSpan.FromSeconds(1));
@@ -71,7 +72,8 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
     private static BenchResult Result(
         int bytes, List<LoadRun> asked, List<LoadRun> plain, LoadRun first, LoadRun open, LoadRun openBare)
     {
-        // Turn by turn, since a machine's speed drifts; the median, since something always disturbs one of them.
+        // Compare within each turn, because the machine's speed drifts, and take the median, because some turn is
+        // always disturbed.
         var ratios = asked.Zip(plain, (ours, its) => ours.PerSecond / its.PerSecond).Order().ToArray();
         return new BenchResult
         {
@@ -104,7 +106,7 @@ internal sealed class ServeBench(SystemClient client, IngestionTarget target, In
         };
     }
 
-    // What a shop asks: mostly front pages, then product pages and carts, each for a customer that it knows.
+    // A typical mix for known customers: mostly home pages, then product pages and carts.
     private static byte[][] Requests(Uri address, ImportedShop shop, string key) =>
         [.. Enumerable.Range(0, Questions).Select(number =>
         {

@@ -6,8 +6,8 @@ using Ecom.Simulator;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// What merchandisers have on while a shop is served: a rule of each effect at all placements and an experiment on the
-/// front page. Taken out again when the benchmark ends.
+/// Enables typical merchandising during a benchmark: a rule of each effect on all placements and an experiment on the
+/// home page. They are removed on disposal.
 /// </summary>
 internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
 {
@@ -15,13 +15,13 @@ internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
     private const string ExperimentPrefix = "bench-serve-";
     private static readonly TimeSpan _lifetime = TimeSpan.FromHours(1);
 
-    // Replicas look for changed settings twice a second.
+    // Replicas poll for changed settings twice a second.
     private static readonly TimeSpan _untilFollowed = TimeSpan.FromSeconds(2);
 
     private readonly List<string> _rules = [];
     private string? _experiment;
 
-    /// <summary>Switches everything on and waits until it is followed.</summary>
+    /// <summary>Enables everything and waits until the replicas have loaded it.</summary>
     public async Task StartAsync(ImportedShop shop, TimeProvider clock, CancellationToken cancellation)
     {
         foreach (var effect in Effects(shop))
@@ -79,7 +79,7 @@ internal sealed class ServedRules(SystemClient client) : IAsyncDisposable
         _rules.Add(number);
     }
 
-    // A benchmark that was killed left its own running; one of the shop's serves as well.
+    // Stop experiments left by a killed benchmark. If the shop has one running, use that instead.
     private async Task StartExperimentAsync(CancellationToken cancellation)
     {
         var experiments = await client.GetAsync(Service, "/v1/experiments", cancellation);

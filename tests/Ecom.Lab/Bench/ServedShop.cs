@@ -8,13 +8,13 @@ using Ecom.Simulator;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>A running system with a shop in it and a promoted recommender, whose lists are made.</summary>
+/// <summary>Prepares a running system with a shop, a promoted recommender and its lists.</summary>
 internal sealed class ServedShop(SystemClient client, IngestionTarget target)
 {
     private static readonly Recipe[] _models = [new("popularity"), new("item-knn"), new("blend")];
     private static readonly TimeSpan _poll = TimeSpan.FromSeconds(1);
 
-    /// <summary>Takes the shop that is there; loads and trains the simulated one if there is none.</summary>
+    /// <summary>Uses the existing shop, or loads and trains the simulated one if there is none.</summary>
     public async Task<ImportedShop> PrepareAsync(Action<string> report, CancellationToken cancellation)
     {
         if (SavedShop.Load(ImportCommand.StateFolder) is null)
@@ -34,13 +34,13 @@ internal sealed class ServedShop(SystemClient client, IngestionTarget target)
         report("waiting for the lists of every customer");
         do
         {
-            // The last promotion may still be on its way.
+            // The last promotion may still be in flight.
             await Task.Delay(_poll, cancellation);
         }
         while (!await IsServedAsync(cancellation) || await IsMakingListsAsync(cancellation));
 
         return SavedShop.Load(ImportCommand.StateFolder)
-            ?? throw new SetupException("The loaded shop was not kept: run ./ecom demo.");
+            ?? throw new SetupException("The loaded shop was not saved: run ./ecom demo.");
     }
 
     private async Task<bool> IsServedAsync(CancellationToken cancellation) => (await GenerationsAsync(cancellation))

@@ -3,7 +3,7 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>The generations of what feature-store or fraud keeps in Redis, as a benchmark watches them.</summary>
+/// <summary>Monitors the Redis state generations of feature-store or fraud for a benchmark.</summary>
 internal sealed class ServiceGenerations(SystemClient client, string service)
 {
     private const string Path = "/v1/generations";
@@ -13,7 +13,7 @@ internal sealed class ServiceGenerations(SystemClient client, string service)
     /// <summary>Begins a full rebuild.</summary>
     public Task BeginAsync(CancellationToken cancellation) => client.PostAsync(service, Path, null, cancellation);
 
-    /// <summary>The one with the highest number.</summary>
+    /// <summary>Returns the generation with the highest number.</summary>
     public async Task<JsonNode> NewestAsync(CancellationToken cancellation) =>
         (await client.GetAsync(service, Path, cancellation)).Rows()[0];
 
@@ -24,7 +24,7 @@ internal sealed class ServiceGenerations(SystemClient client, string service)
         {
             if (poll % PollsForEachReport == 0)
             {
-                report($"{service} is making its state again");
+                report($"{service} is rebuilding its state");
             }
 
             await Task.Delay(_poll, cancellation);

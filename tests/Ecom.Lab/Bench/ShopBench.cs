@@ -10,19 +10,21 @@ using Ecom.Simulator;
 namespace Ecom.Lab.Bench;
 
 /// <summary>
-/// How many events of a shop's mix a second every service has taken in: orders, payments, refunds and sign-ins cost
-/// several times what a view costs.
+/// Measures how many events per second of a typical shop mix all services process. Orders, payments, refunds and
+/// sign-ins cost several times as much as a view.
 /// </summary>
 internal sealed class ShopBench(SystemClient client, IngestionTarget target, InstanceDirectory instance)
 {
-    /// <summary>Customers of the smallest shop that is still a usual mix.</summary>
+    /// <summary>The number of customers in the smallest shop that still has a typical mix.</summary>
     public const int FewCustomers = 50;
 
     private const int MostCustomers = 2_000;
     private const double EventsOfCustomer = 105;
 
-    /// <summary>Sends shops until there are that many events more, and waits until every service has them.</summary>
-    /// <returns>How many were sent: a few thousand more than wanted, at most.</returns>
+    /// <summary>
+    /// Sends shops until the given number of events has been added, and waits until every service has processed them.
+    /// </summary>
+    /// <returns>The number of events sent, which may exceed the request by a few thousand.</returns>
     public async Task<int> FillAsync(double wanted, Action<string> report, CancellationToken cancellation)
     {
         var sent = 0;
@@ -36,7 +38,7 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
         return sent;
     }
 
-    /// <summary>Sends a new shop, and waits until every service has it.</summary>
+    /// <summary>Sends a new shop and waits until every service has processed it.</summary>
     /// <returns>Its number of events.</returns>
     public async Task<int> LoadAsync(int customers, CancellationToken cancellation)
     {
@@ -99,7 +101,7 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
 
     private static ShopHistory NewShop(int customers)
     {
-        // Customers of its own: with those of earlier runs, each would soon have hundreds of devices and cards.
+        // Use new customers, or repeated runs would give each one hundreds of devices and cards.
         var seed = RandomNumberGenerator.GetInt32(int.MaxValue);
         return ShopSimulator.Generate(
             new ShopOptions { Seed = seed, Customers = customers }, TimeProvider.System.GetUtcNow(), $"c{seed:x}");

@@ -19,9 +19,9 @@ internal sealed class ViewBatch
     private readonly int _size;
     private readonly (int Message, int Customer, int Time, int Session, int Product) _at;
 
-    /// <param name="run">Marks the run in every id.</param>
+    /// <param name="run">The run id, which is part of every generated id.</param>
     /// <param name="size">Events in the batch.</param>
-    /// <param name="customers">Events go to so many customers in turn, at most 100,000.</param>
+    /// <param name="customers">The number of customers that the events cycle through, at most 100,000.</param>
     public ViewBatch(string run, int size, int customers)
     {
         const string Head = """{"batch":[""";
@@ -44,7 +44,7 @@ internal sealed class ViewBatch
         _bytes = Encoding.ASCII.GetBytes(Head + string.Concat(Enumerable.Repeat(view, size)).TrimEnd(',') + "]}");
     }
 
-    /// <summary>The batch with a number, at an instant; valid until the next call.</summary>
+    /// <summary>Fills in the batch for a number and time. The result is valid until the next call.</summary>
     public ReadOnlyMemory<byte> Fill(long number, DateTimeOffset at)
     {
         Span<byte> time = stackalloc byte[Time.Length];
@@ -67,7 +67,7 @@ internal sealed class ViewBatch
     /// <summary>The id that events of a customer carry.</summary>
     public static string CustomerId(string run, int customer) => $"bench-{run}-{customer:D5}";
 
-    /// <summary>An instant as events carry it, always of the same length.</summary>
+    /// <summary>Formats an event timestamp with a fixed length.</summary>
     public static string EventTime(DateTimeOffset at) =>
         at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", System.Globalization.CultureInfo.InvariantCulture);
 

@@ -5,18 +5,22 @@ using Ecom.Lab.Bench.Faults;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Whether the system answers in full: every service is ready, and no answer is marked degraded.</summary>
-/// <param name="client">Asks the system.</param>
-/// <param name="customer">Somebody who has a profile.</param>
-/// <param name="clock">Tells how long all was well.</param>
+/// <summary>
+/// Checks whether the system has fully recovered: every service is ready and no response is degraded.
+/// </summary>
+/// <param name="client">Calls the system.</param>
+/// <param name="customer">A customer who has a profile.</param>
+/// <param name="clock">Measures how long the system has been healthy.</param>
 internal sealed class Wholeness(SystemClient client, string customer, TimeProvider clock)
 {
-    /// <summary>How long all must be well before the system counts as whole: a loss is noticed only then.</summary>
+    /// <summary>
+    /// How long the system must stay healthy to count as recovered, because data loss is detected with a delay.
+    /// </summary>
     public static readonly TimeSpan Stable = TimeSpan.FromSeconds(3);
 
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Waits until nothing was missing for <see cref="Stable"/>.</summary>
+    /// <summary>Waits until the system has been healthy for <see cref="Stable"/>.</summary>
     public async Task WaitAsync(CancellationToken cancellation)
     {
         var since = clock.GetTimestamp();
@@ -32,18 +36,18 @@ internal sealed class Wholeness(SystemClient client, string customer, TimeProvid
     }
 
     /// <summary>The customer's views, from the online features.</summary>
-    /// <returns>Null if there is no answer.</returns>
+    /// <returns>Null if the request fails.</returns>
     public static Task<JsonNode?> ReadFeaturesAsync(
         SystemClient client, string customer, CancellationToken cancellation) => client.TryGetAsync(
             "feature-store", $"/v1/features/customer/{customer}?names=customer_views_30d", cancellation);
 
-    /// <summary>A decision on a payment of 1 pound by nobody in particular.</summary>
-    /// <returns>Null if there is no answer.</returns>
+    /// <summary>Requests a decision on an anonymous payment of 1 pound.</summary>
+    /// <returns>Null if the request fails.</returns>
     public static Task<JsonNode?> AssessAsync(SystemClient client, string payment, CancellationToken cancellation) =>
         client.TryPostAsync(
             "fraud", "/v1/assess", new { paymentId = payment, amount = 100, currency = "GBP" }, cancellation);
 
-    // Readiness last: asking all services for it ten times a second would slow down the recovery that is timed.
+    // Check readiness last, because polling all services ten times a second would slow down the recovery being timed.
     private async Task<bool> HoldsAsync(CancellationToken cancellation) =>
         !IsDegraded(await ReadFeaturesAsync(client, customer, cancellation))
         && !IsDegraded(await AssessAsync(client, $"{Probes.Prefix}{Guid.CreateVersion7()}", cancellation))
@@ -57,7 +61,7 @@ internal sealed class Wholeness(SystemClient client, string customer, TimeProvid
     private static bool HasLists(JsonNode? answer) =>
         !IsDegraded(answer) || answer?["degradedBecause"]?.GetValue<string>() == "no_model";
 
-    // No answer is none that is whole.
+    // A missing response counts as degraded.
     private static bool IsDegraded(JsonNode? answer) =>
         answer is null || answer["degraded"] is JsonValue flag && flag.TryGetValue<bool>(out var set) && set;
 }

@@ -12,8 +12,8 @@ namespace Ecom.Lab.Commands;
 
 /// <summary><c>./ecom bench</c></summary>
 /// <remarks>
-/// Returns 1 when an event is unaccounted for, lost or counted twice, an answer is wrong, a read failed, or recovered
-/// state differs from a rebuild; never for a figure below its bar.
+/// Returns 1 if an event is unaccounted for, lost or counted twice, a value is wrong, a read fails, or recovered state
+/// differs from a rebuild. Missing a performance target does not affect the exit code.
 /// </remarks>
 internal static class BenchCommand
 {
@@ -43,7 +43,7 @@ internal static class BenchCommand
     {
         var customers = Whole("--customers", "Customers of the simulated shop.", 800, least: 10, most: 100_000);
         var json = Json();
-        var command = new Command("shop", "A shop's mix of events, until every service has taken them in.")
+        var command = new Command("shop", "A shop's mix of events, until every service has processed them.")
         {
             customers, json,
         };
@@ -74,8 +74,8 @@ internal static class BenchCommand
                 return size;
             })],
         };
-        var senders = Whole("--senders", "Most requests in flight.", 16, least: 1, most: 256);
-        var rate = Whole("--rate", "Events a second; 0 as fast as answers come.", 0, least: 0, most: 1_000_000);
+        var senders = Whole("--senders", "Maximum requests in flight.", 16, least: 1, most: 256);
+        var rate = Whole("--rate", "Events a second; 0 for unlimited.", 0, least: 0, most: 1_000_000);
         var json = Json();
         var command = new Command("ingest", "Events accepted and processed to features, every one accounted for.")
         {
@@ -166,7 +166,7 @@ internal static class BenchCommand
 
     private static Command Serve()
     {
-        var seconds = Whole("--seconds", "How long each kind is asked.", 20, least: 1, most: 3_600);
+        var seconds = Whole("--seconds", "How long each measurement lasts.", 20, least: 1, most: 3_600);
         var rate = Whole("--rate", "Requests a second of the open loop.", 1_000, least: 1, most: 100_000);
         var turns = Whole("--turns", "Turns of service and bare endpoint.", 5, least: 1, most: 100);
         var json = Json();
@@ -232,7 +232,7 @@ internal static class BenchCommand
     {
         var seconds = Whole("--seconds", "How long each part lasts.", 30, least: 1, most: 3_600);
         var rate = Whole("--rate", "Payments a second of the open loops.", 300, least: 1, most: 100_000);
-        var inFlight = Whole("--in-flight", "Payments under way at once.", 256, least: 1, most: 10_000);
+        var inFlight = Whole("--in-flight", "Payments in flight.", 256, least: 1, most: 10_000);
         var history = Whole("--history", "Payments of 60 days to begin with.", 20_000, least: 0, most: 10_000_000);
         var model = new Option<bool>("--model")
         {
@@ -296,7 +296,7 @@ internal static class BenchCommand
     {
         var cold = new Option<bool>("--cold") { Description = "Stops everything first and times the start." };
         var json = Json();
-        var command = new Command("footprint", "Memory and processor use at rest.") { cold, json };
+        var command = new Command("footprint", "Memory and CPU use when idle.") { cold, json };
         command.SetAction((parsed, cancellation) => RunAsync(
             [
                 context => new FootprintBench(context.Instance).RunAsync(
@@ -312,7 +312,7 @@ internal static class BenchCommand
         var rounds = Whole("--rounds", "How often the system is stopped, started and broken.", 5, least: 1, most: 100);
         var json = Json();
         var command = new Command(
-            "restart", "Stops and starts the system, and kills its Redis under load: seconds until all is whole.")
+            "restart", "Stops and starts the system, and kills its Redis under load: seconds until full recovery.")
         {
             rounds, json,
         };

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Ecom.Lab.Commands;
 
-/// <summary>Kinds of options that the benchmarks share.</summary>
+/// <summary>Creates the options that the benchmarks share.</summary>
 internal static class BenchOptions
 {
     public static Option<string?> Json() => new("--json")

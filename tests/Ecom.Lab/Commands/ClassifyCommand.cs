@@ -20,13 +20,13 @@ internal static class ClassifyCommand
 
     private static readonly Option<string> _label = new("--label")
     {
-        Description = "Column that is to be learnt.",
+        Description = "The label column.",
         Required = true,
     };
 
     private static readonly Option<string?> _positive = new("--positive")
     {
-        Description = "Its value that counts as yes; needed unless that is clear, as of TRUE and FALSE.",
+        Description = "The positive label; required unless it is obvious, as with TRUE and FALSE.",
     };
 
     private static readonly Option<string?> _drop = new("--drop") { Description = "Columns to leave out: NAME,NAME." };
@@ -56,7 +56,7 @@ internal static class ClassifyCommand
 
     public static Command Create()
     {
-        var command = new Command("classify", "Learns a column of a table from the others and judges it on folds.")
+        var command = new Command("classify", "Learns a column of a table from the others and cross-validates it.")
         {
             _data, _label, _positive, _drop, _folds, _threads, _seed, _json,
         };

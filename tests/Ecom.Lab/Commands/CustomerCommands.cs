@@ -86,7 +86,7 @@ internal static class CustomerCommands
         };
         var seed = new Option<int>("--seed")
         {
-            Description = "Seed of whatever is random.",
+            Description = "Random seed.",
             DefaultValueFactory = _ => 1,
         };
         var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };

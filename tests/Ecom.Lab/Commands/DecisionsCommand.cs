@@ -17,7 +17,7 @@ internal static class DecisionsCommand
         };
         var seed = new Option<int>("--seed")
         {
-            Description = "Seed of whatever is random.",
+            Description = "Random seed.",
             DefaultValueFactory = _ => 1,
         };
         var model = new Option<FileInfo?>("--model")
@@ -27,7 +27,7 @@ internal static class DecisionsCommand
         };
         var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
         var command = new Command("decisions", "What the rules of fraud, as they are configured here, decide of "
-            + "genuine customers and of attacks.")
+            + "genuine customers and on attacks.")
         {
             variations, seed, model, json,
         };

@@ -7,10 +7,10 @@ using Spectre.Console;
 
 namespace Ecom.Lab.Commands;
 
-/// <summary><c>./ecom evaluate</c>: the quality of models on files, by the protocols of the benchmarks.</summary>
+/// <summary><c>./ecom evaluate</c>: measures model quality on files, using the benchmarks' protocols.</summary>
 internal static class EvaluateCommand
 {
-    public static Command Create() => new("evaluate", "Measures the quality of models on files of known form.")
+    public static Command Create() => new("evaluate", "Measures the quality of models on files in known formats.")
     {
         Recommend(),
         Fraud(),
@@ -157,7 +157,7 @@ internal static class EvaluateCommand
 
     private static Option<FileInfo?> File(string name, string description) => new(name) { Description = description };
 
-    /// <summary>What every evaluation takes.</summary>
+    /// <summary>The options shared by all evaluations.</summary>
     private sealed class SharedOptions
     {
         private readonly Option<int> _threads = ThreadsOption();
@@ -180,7 +180,7 @@ internal static class EvaluateCommand
 
         public static Option<int> SeedOption() => new("--seed")
         {
-            Description = "Seed of whatever is random.",
+            Description = "Random seed.",
             DefaultValueFactory = _ => 1,
         };
 

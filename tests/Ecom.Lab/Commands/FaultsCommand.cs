@@ -33,7 +33,7 @@ internal static class FaultsCommand
 
     private static readonly Option<bool> _inboxOff = new("--inbox-off")
     {
-        Description = "Negative control: services count what comes twice twice, and the recount must find it.",
+        Description = "Negative control: services count duplicates twice, and the recount must find it.",
     };
 
     private static readonly Option<bool> _clean = new("--clean")
@@ -43,7 +43,7 @@ internal static class FaultsCommand
 
     private static readonly Option<bool> _keep = new("--keep")
     {
-        Description = "Leaves the broken system running, to look into it.",
+        Description = "Leaves the broken system running for inspection.",
     };
 
     private static readonly Option<string?> _json = new("--json") { Description = "File for the result as JSON." };

@@ -6,12 +6,12 @@ using Spectre.Console;
 
 namespace Ecom.Lab.Commands;
 
-/// <summary>What came of the faults, for a terminal and as the result of a benchmark.</summary>
+/// <summary>Formats the result of a fault injection run for the terminal and as a benchmark result.</summary>
 internal static class FaultsDisplay
 {
     public static void Show(FaultReport result)
     {
-        var faults = new Table().Border(TableBorder.Rounded).AddColumns("fault", "serves after s", "whole after s", "");
+        var faults = new Table().Border(TableBorder.Rounded).AddColumns("fault", "serves after s", "recovered, s", "");
         foreach (var fault in result.Faults)
         {
             faults.AddRow(
@@ -26,7 +26,7 @@ internal static class FaultsDisplay
         {
             Terminal.Write(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{comparison.Changed:N0} of {comparison.Payments:N0} payments decided otherwise than in a clean run "
+                $"{comparison.Changed:N0} of {comparison.Payments:N0} decisions differ from a clean run "
                 + $"({comparison.Degraded:N0} of them marked degraded), {comparison.Most:N0} of the others may be"));
         }
 
@@ -37,7 +37,7 @@ internal static class FaultsDisplay
 
         Terminal.Write(string.Create(
             CultureInfo.InvariantCulture,
-            $"{result.Events:N0} events, {result.Rejected:N0} refused as they should, {result.Retries:N0} requests "
+            $"{result.Events:N0} events, {result.Rejected:N0} correctly rejected, {result.Retries:N0} requests "
             + $"sent again, {result.Messages:N0} bus messages repeated, {result.Seconds:N0} s"));
     }
 

@@ -36,7 +36,7 @@ internal static class ForecastCommand
 
     private static readonly Option<FileInfo?> _series = File(
         "--series", "Series in one file, whose last --horizon periods are held out. Series that are "
-        + "mostly zero are judged by their quantiles.");
+        + "mostly zero are scored by their quantiles.");
 
     private static readonly Option<int> _horizon = Number("--horizon", 12, "With --series: periods to hold out.");
 
@@ -127,7 +127,7 @@ internal static class ForecastCommand
     private static ShopDemand Shop(ParseResult parsed)
     {
         var (sales, until, scale) = (parsed.GetValue(_sales), parsed.GetValue(_until), parsed.GetValue(_scale));
-        var stage = sales is null ? "inventing a shop" : $"reading {sales.Name}";
+        var stage = sales is null ? "simulating a shop" : $"reading {sales.Name}";
         AnsiConsole.MarkupLineInterpolated($"[grey]{stage}[/]");
         if (sales is null)
         {

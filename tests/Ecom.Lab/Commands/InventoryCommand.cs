@@ -69,7 +69,7 @@ internal static class InventoryCommand
                 units[product].AsSpan(0, now), InventoryEvaluation.Level, InventoryEvaluation.Protected));
     }
 
-    // A year of weeks tells what is usual.
+    // A year of weekly data is needed to establish the usual level.
     private static EvaluationResult OfPlanned(FileInfo file, IReadOnlyList<PlannedSeries> all, int horizon)
     {
         PlannedSeries[] series = [.. all.Where(one => one.Units.Length >= FewestKnown + horizon)];

@@ -44,7 +44,7 @@ internal sealed class PlannedOptions(string? planned)
             .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Distinct()];
 
-    /// <exception cref="SetupException">The file is missing or not in the form.</exception>
+    /// <exception cref="SetupException">The file is missing or has an invalid format.</exception>
     public IReadOnlyList<PlannedSeries> Read(ParseResult parsed, FileInfo file) => PlannedSeries.Read(
         file, parsed.GetValue(_time)!, parsed.GetValue(_value)!, PlannedOf(parsed), parsed.GetValue(_within));
 }

@@ -9,7 +9,7 @@ namespace Ecom.Lab.Commands;
 /// <summary><c>./ecom evaluate prices</c></summary>
 internal static class PricesCommand
 {
-    // Any day does; the same one every time, so that a seed always gives the same figures.
+    // The date is arbitrary but fixed, so that a seed always gives the same results.
     private static readonly DateOnly _lastDay = new(2026, 6, 30);
 
     public static Command Create()
@@ -21,7 +21,7 @@ internal static class PricesCommand
         };
         var series = new Option<FileInfo?>("--series")
         {
-            Description = "Instead of an invented shop: what was sold at which prices, a header with 'unique_id', then "
+            Description = "Instead of a simulated shop: what was sold at which prices, a header with 'unique_id', then "
                 + "lines. Says what each column of --planned does to sales.",
         };
         var columns = new PlannedOptions("price");

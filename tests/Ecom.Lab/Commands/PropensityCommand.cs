@@ -10,7 +10,7 @@ namespace Ecom.Lab.Commands;
 /// <summary><c>./ecom evaluate propensity</c></summary>
 internal static class PropensityCommand
 {
-    // Days of the simulated shop for each one that is predicted: five to learn from.
+    // The simulated days per predicted day, of which five are for training.
     private const int HistoryPerDay = 6;
 
     private static readonly Option<FileInfo?> _log = new("--log")

@@ -3,11 +3,11 @@ using Ecom.Algorithms.Recommendation.Tuning;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>Several kinds of behaviour, of which purchases are to be predicted.</summary>
+/// <summary>A data set with several kinds of behaviour, from which purchases are predicted.</summary>
 /// <remarks>
-/// What each kind is worth is learnt while tuning, on validation purchases. Only what was bought is left out of lists:
-/// a product that was looked at is still to be recommended. A kind that comes with most purchases counts for all of
-/// them. Purchases alone go through the same pipeline.
+/// The weight of each kind is learnt during tuning, on validation purchases. Only purchased products are excluded from
+/// lists, so viewed products can still be recommended. A kind that accompanies most purchases is assumed for all of
+/// them. The purchases-only variant uses the same pipeline.
 /// </remarks>
 internal sealed class BehaviourData(
     IdIndex users, IdIndex items, IReadOnlyDictionary<string, List<(int User, int Item)>> kinds,
@@ -16,9 +16,9 @@ internal sealed class BehaviourData(
     private const string Bought = "buy";
 
     /// <summary>Reads the files.</summary>
-    /// <param name="files"><c>buy=FILE,view=FILE…</c>; buy is needed.</param>
-    /// <param name="valid">Purchases to choose on.</param>
-    /// <param name="test">Purchases to measure on.</param>
+    /// <param name="files"><c>buy=FILE,view=FILE…</c>; buy is required.</param>
+    /// <param name="valid">The validation purchases.</param>
+    /// <param name="test">The test purchases.</param>
     public static BehaviourData Read(string files, string? valid, string test)
     {
         var (users, items) = (new IdIndex(), new IdIndex());
@@ -80,8 +80,8 @@ internal sealed class BehaviourData(
         };
     }
 
-    // Most purchases come with a view: the others' were not recorded. Files end at different times, so that otherwise
-    // the newest purchases, those of the validation part, would look like ones without.
+    // If most purchases come with a view, assume that the other views were not recorded. The files end at different
+    // times, so the newest purchases, which form the validation set, would otherwise appear to have none.
     private bool IsImplied(string kind)
     {
         HashSet<(int, int)> events = [.. kinds[kind]];

@@ -5,12 +5,12 @@ using Ecom.Import.Tables;
 namespace Ecom.Lab.Evaluate;
 
 /// <summary>
-/// How well items are found that nobody has touched: a fifth of the items is taken out of training, and for each user
-/// who took some of these up, they are ranked by what they are.
+/// Evaluates cold-start items. A fifth of the items is removed from training, and these are ranked by their attributes
+/// for each user who interacted with some of them.
 /// </summary>
 /// <remarks>
-/// Metrics: <c>recall@20</c> and <c>hr@20</c> among the cold items; <c>recall@20-all</c> among all items but those of
-/// the history. Users without any other item are left out: there is nothing to go by.
+/// Metrics: <c>recall@20</c> and <c>hr@20</c> among the cold items, and <c>recall@20-all</c> among all items outside
+/// the user's history. Users with no other item are excluded, because they have no history to score from.
 /// </remarks>
 internal static class ColdItemsEvaluation
 {
@@ -22,9 +22,9 @@ internal static class ColdItemsEvaluation
 
     /// <param name="sequences">Lines <c>user item item …</c>.</param>
     /// <param name="attributes">JSON, item to list of attribute ids.</param>
-    /// <param name="seed">Of the choice of cold items and of the random baseline.</param>
+    /// <param name="seed">The seed for choosing cold items and for the random baseline.</param>
     /// <param name="report">Called with each row.</param>
-    /// <exception cref="SetupException">A file is missing or not in the format.</exception>
+    /// <exception cref="SetupException">A file is missing or has an invalid format.</exception>
     public static IReadOnlyList<EvaluatedModel> Run(
         string sequences, string attributes, int seed, Action<string> report)
     {
@@ -43,7 +43,7 @@ internal static class ColdItemsEvaluation
         var known = users.ConvertAll(items => Array.FindAll(items, item => !cold[item]));
         var counts = Counts(known, ids.Count);
         var noise = Array.ConvertAll(counts, _ => random.NextSingle());
-        // What popularity could reach if it knew the future: it sees what is held out, no model does.
+        // An oracle baseline: popularity that includes the held-out data, which no model sees.
         var hidden = Array.ConvertAll(Counts(users, ids.Count), count => (float)count);
         var byAttribute = AttributePopularity(matrix, counts, cold);
         var meter = new Meter();
@@ -98,7 +98,7 @@ internal static class ColdItemsEvaluation
             ["recall@20-all"] = overall / divisor,
         };
 
-        // Equal scores in a random order: a baseline that cannot tell items apart gets what chance gives.
+        // Break ties randomly, so that a baseline with constant scores performs at chance level.
         int Rank(int target, Func<int, bool> stands)
         {
             var rank = 1;

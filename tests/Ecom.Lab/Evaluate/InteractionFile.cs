@@ -26,7 +26,7 @@ internal static class InteractionFile
                 throw new SetupException($"{path}, line {number}: an id of more than {LongestId} characters.");
             }
 
-            // A user without items is nobody to learn from, and no error.
+            // A user without items is skipped and is not an error.
             for (var at = 1; at < fields.Length; at++)
             {
                 pairs.Add((users.Add(fields[0]), items.Add(fields[at])));
@@ -38,13 +38,13 @@ internal static class InteractionFile
             : throw new SetupException($"{path}: no line 'user item …' in it.");
     }
 
-    // A table of ratings would be read to its end, with ratings, times and its header as items.
+    // Without this check, a ratings table would be accepted, with its ratings, times and header read as items.
     private static void RefuseRatings(string path)
     {
         var lines = TextLines.Read(path).Take(Sampled)
             .Select(line => line.Text.Split((char[])[' ', ',', ';', '\t', ':'], StringSplitOptions.RemoveEmptyEntries))
             .ToArray();
-        // An item may be called "decorating-kit": a header has numbers below it.
+        // An item may be called "decorating-kit", so a header must also have numbers below it.
         var isNamed = lines.Length > 1
             && lines[0].Any(field => field.Contains("rating", StringComparison.OrdinalIgnoreCase))
             && !lines[0].Any(IsNumber) && lines[1..].Count(fields => fields.Skip(2).Any(IsNumber)) * 2 >= lines.Length;
@@ -55,7 +55,7 @@ internal static class InteractionFile
             && rows.Select(fields => fields[1]).Distinct().Count() > ratings.Distinct().Count();
         if (isNamed || looksSo)
         {
-            throw new SetupException($"{path}: these are ratings, 'user item rating', and no lists of items. "
+            throw new SetupException($"{path}: these are ratings, 'user item rating', not lists of items. "
                 + "Use --ratings for them.");
         }
     }

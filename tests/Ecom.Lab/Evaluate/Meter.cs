@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>Wall and processor time since it was made.</summary>
+/// <summary>Measures the wall and CPU time since its creation.</summary>
 internal sealed class Meter
 {
     private readonly long _start = Stopwatch.GetTimestamp();

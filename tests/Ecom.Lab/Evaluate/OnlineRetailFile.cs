@@ -3,13 +3,15 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>Reads the lines of "Online Retail" and of files with its columns, whatever form they have.</summary>
+/// <summary>Reads the "Online Retail" data set and other files with its columns, in any supported format.</summary>
 internal static class OnlineRetailFile
 {
     private static readonly Mapping _mapping = MappingFile.Presets.Single(mapping => mapping.Name == "online-retail");
 
     /// <param name="path">The file.</param>
-    /// <param name="keepCase">Stock codes stay as written: published figures tell 85123a from 85123A.</param>
+    /// <param name="keepCase">
+    /// Whether to preserve the case of stock codes. Published results distinguish 85123a from 85123A.
+    /// </param>
     /// <exception cref="SetupException">The file is missing, not in the format, or a field cannot be read.</exception>
     public static List<RetailLine> Read(string path, bool keepCase = false)
     {

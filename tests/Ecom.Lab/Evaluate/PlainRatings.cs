@@ -3,16 +3,16 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>Ratings as programs write them: no quotation marks, and a point before the fraction.</summary>
+/// <summary>Reads machine-written ratings, which have no quotation marks and use a decimal point.</summary>
 /// <remarks>
-/// The first line alone says what separates fields, so that neither an id such as <c>{7}</c> nor a list of genres
-/// behind the rating makes the file one of another kind.
+/// The separator is detected from the first line only, so that neither an id such as <c>{7}</c> nor a list of genres
+/// after the rating changes the detected format.
 /// </remarks>
 internal static class PlainRatings
 {
     private static readonly string[] _separators = ["::", "\t", ","];
 
-    /// <summary>The fields of each line; null if the file is not of this form.</summary>
+    /// <summary>Returns the fields of each line; null if the file has a different format.</summary>
     public static IEnumerable<(int Line, string[] Fields)>? Of(string path)
     {
         try
@@ -26,7 +26,7 @@ internal static class PlainRatings
         }
         catch (SetupException)
         {
-            // A workbook or an archive is not text. Other faults are reported when the file is read as a table.
+            // A workbook or an archive is not text. Other errors are reported when the file is read as a table.
             return null;
         }
     }

@@ -3,19 +3,19 @@ using Ecom.Algorithms.Recommendation.Tuning;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>The parts of a ranking protocol; all have the same users and items.</summary>
+/// <summary>The data splits of a ranking protocol, all with the same users and items.</summary>
 internal sealed record RankingData
 {
-    /// <summary>What models may know while they are tuned.</summary>
+    /// <summary>The training data used during tuning.</summary>
     public required TrainingSet Known { get; init; }
 
-    /// <summary>On what they are tuned.</summary>
+    /// <summary>The validation data.</summary>
     public required Interactions Wanted { get; init; }
 
-    /// <summary>Known and wanted: what the final models know.</summary>
+    /// <summary>The training and validation data, on which the final models are fitted.</summary>
     public required TrainingSet All { get; init; }
 
-    /// <summary>What is read once.</summary>
+    /// <summary>The test data, which is used only once.</summary>
     public required Interactions Test { get; init; }
 
     /// <summary>Items that are not recommended while tuning; null for all of <see cref="Known"/>.</summary>
@@ -24,9 +24,9 @@ internal sealed record RankingData
     /// <summary>Items that are not recommended in the test; null for all of <see cref="All"/>.</summary>
     public Interactions? ExcludedInTest { get; init; }
 
-    /// <summary>Reads a split that was made by others.</summary>
+    /// <summary>Reads a predefined split.</summary>
     /// <param name="train">File of the training part.</param>
-    /// <param name="valid">File of the validation part; null: every tenth training item, drawn by the seed.</param>
+    /// <param name="valid">The validation file; null to draw a random tenth of the training data.</param>
     /// <param name="test">File of the test part.</param>
     /// <param name="seed">Seed of the draw.</param>
     public static RankingData OfSplit(string train, string? valid, string test, int seed)
@@ -89,7 +89,7 @@ internal sealed record RankingData
             throw new SetupException($"{path}: no user has three items or more.");
         }
 
-        // Wanted items are newer than all that is known of the same user.
+        // A user's validation item is newer than all of that user's training items.
         return new RankingData
         {
             Known = Ordered(known, users, items),

@@ -5,9 +5,13 @@ using Ecom.Algorithms.Recommendation.Tuning;
 namespace Ecom.Lab.Evaluate;
 
 /// <summary>
-/// The ranking protocol: tune on the validation part, fit on all that is known, read the test part once.
+/// Runs the ranking protocol: tunes on the validation data, fits on training and validation data, and evaluates on the
+/// test data once.
 /// </summary>
-/// <remarks>All items are ranked, known ones left out; binary relevance; the ideal cut at min(k, test items).</remarks>
+/// <remarks>
+/// All items except the user's known ones are ranked. Relevance is binary, and the ideal ranking is cut at min(k, test
+/// items).
+/// </remarks>
 internal sealed class RankingRun(
     RankingData data, TuningOptions options, Action<string> report, CancellationToken cancellation)
 {
@@ -33,7 +37,8 @@ internal sealed class RankingRun(
                 .Fit(data.All, options.Threads, options.Seed, cancellation)),
         };
         var meter = new Meter();
-        // Far more than what is predicted: the machine is too slow to end at the same model in useful time.
+        // If tuning takes far longer than predicted, the machine is too slow to reach the same model in a reasonable
+        // time.
         var (started, limit) = (TimeProvider.System.GetTimestamp(), 10 * options.Budget);
         var tuned = RecommenderTuning.Tune(
             data.Known,
@@ -68,7 +73,7 @@ internal sealed class RankingRun(
         }
     }
 
-    // Popular is what the training part tells; the strength is the placements' default.
+    // Popularity comes from the training data, and the strength is the placements' default.
     private EvaluatedModel MeasureDiverse(IRecommender blend, (double Wall, double Cpu) fitted)
     {
         var wanted = new float[data.All.ItemIds.Count];
@@ -103,7 +108,7 @@ internal sealed class RankingRun(
         };
     }
 
-    // A blend of one: a history fades for a single method as it does for all.
+    // Use a blend of one, so that a single method gets the same recency decay as the blend.
     private IRecommender Faded(Recipe recipe, float recency) => new Blend(
         [recipe.Fit(data.All, options.Threads, options.Seed, cancellation)], [1], recency);
 

@@ -3,15 +3,17 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>How well ranked lists meet the test part.</summary>
+/// <summary>Computes ranking metrics on the test data.</summary>
 internal static class RankingScores
 {
-    /// <summary>Places of the longest list that is judged.</summary>
+    /// <summary>The length of the longest evaluated list.</summary>
     public const int Long = 20;
 
     private const int Short = 10;
 
-    /// <summary>Ranks for every user of the test part; the meter tells how long that took.</summary>
+    /// <summary>
+    /// Ranks items for every test user and computes the metrics. The meter measures the ranking time.
+    /// </summary>
     public static Dictionary<string, double> Of(RankingData data, Func<int[], Interactions, int[][]> rank, Meter meter)
     {
         var users = Enumerable.Range(0, data.Test.UserCount)

@@ -2,7 +2,9 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>How well ratings are predicted: mean over folds of RMSE and MAE, each model on the same folds.</summary>
+/// <summary>
+/// Cross-validates rating predictions. Reports the mean RMSE and MAE, using the same folds for every model.
+/// </summary>
 internal static class RatingsEvaluation
 {
     public const string GlobalMean = "global mean";
@@ -12,9 +14,9 @@ internal static class RatingsEvaluation
 
     /// <summary>Baselines and factorisation, worst baseline first.</summary>
     /// <param name="file">The ratings, at least one for each fold.</param>
-    /// <param name="seed">Of folds and models.</param>
+    /// <param name="seed">The seed for the folds and models.</param>
     /// <param name="report">Called with each step.</param>
-    /// <param name="folds">Parts, each of which is predicted once from the others; at least 2.</param>
+    /// <param name="folds">The number of folds, at least 2.</param>
     /// <param name="cancellation">Stops the evaluation.</param>
     /// <returns>One row per model; metrics <c>rmse</c> and <c>mae</c>, seconds are sums over the folds.</returns>
     public static IReadOnlyList<EvaluatedModel> Run(

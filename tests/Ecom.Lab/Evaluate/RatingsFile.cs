@@ -13,12 +13,14 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
 {
     /// <summary>Reads lines <c>user item rating [more]</c>.</summary>
     /// <remarks>
-    /// Separated by <c>::</c>, by blanks, or as tables are. A first line whose third field is called rating is a
-    /// header.
+    /// Fields are separated by <c>::</c>, spaces or a table separator. The first line is a header if its third field
+    /// contains "rating".
     /// </remarks>
     /// <param name="path">The file.</param>
-    /// <param name="report">Called with what is assumed where the file leaves it open.</param>
-    /// <exception cref="SetupException">Something is missing or no number; the message names file and line.</exception>
+    /// <param name="report">Receives the assumptions made about ambiguous formats.</param>
+    /// <exception cref="SetupException">
+    /// A field is missing or not a number. The message names the file and line.
+    /// </exception>
     public static RatingsFile Read(string path, Action<string>? report = null)
     {
         var (userIndex, itemIndex) = (new IdIndex(), new IdIndex());
@@ -54,7 +56,7 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
     /// <summary>Whether the first line of a file names its columns.</summary>
     public static bool IsHeader(string[] fields) => fields[2].Contains("rating", StringComparison.OrdinalIgnoreCase);
 
-    // Nobody rates in thousands: where the column leaves it open, 1.250 has a fraction.
+    // Ratings are never in the thousands, so an ambiguous 1.250 is a decimal.
     private static char PointOf(IEnumerable<(int Line, string[] Fields)> rows, string path, Action<string>? report)
     {
         var spelling = new Spelling();
@@ -69,5 +71,5 @@ internal sealed record RatingsFile(int[] Users, int[] Items, float[] Values, int
     private static float Value(string field, char point, string path, int number) =>
         NumberText.TryReadDouble(field, point, out var value) && float.IsFinite((float)value)
             ? (float)value
-            : throw new SetupException($"{path} line {number}: the rating '{field}' is no finite number.");
+            : throw new SetupException($"{path} line {number}: the rating '{field}' is not a finite number.");
 }

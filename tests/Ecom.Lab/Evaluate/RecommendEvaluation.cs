@@ -2,7 +2,7 @@ using Ecom.Algorithms.Recommendation.Tuning;
 
 namespace Ecom.Lab.Evaluate;
 
-/// <summary>The files of an evaluation; which are given says what is measured.</summary>
+/// <summary>The files of an evaluation. The files that are given determine the protocol.</summary>
 internal sealed record RecommendFiles
 {
     public string? Train { get; init; }
@@ -22,13 +22,13 @@ internal sealed record RecommendFiles
     public string? Attributes { get; init; }
 }
 
-/// <summary>What an evaluation found.</summary>
+/// <summary>The result of an evaluation.</summary>
 /// <param name="DataSet">Name of the data, from its files.</param>
-/// <param name="Default">The model that the platform is judged by.</param>
+/// <param name="Default">The model that represents the platform.</param>
 /// <param name="Rows">One row per model.</param>
 internal sealed record EvaluationResult(string DataSet, string Default, IReadOnlyList<EvaluatedModel> Rows)
 {
-    /// <summary>What services do with <see cref="Default"/>, in words that its name follows.</summary>
+    /// <summary>Describes how the services use <see cref="Default"/>. It is printed before the model's name.</summary>
     public string Use { get; init; } = "served by default";
 }
 

@@ -15,7 +15,7 @@ internal sealed record RetailLine
 
     public required int Quantity { get; init; }
 
-    /// <summary>The file states no zone: its time is taken as UTC.</summary>
+    /// <summary>The file has no time zone, so its times are treated as UTC.</summary>
     public required DateTime InvoiceDate { get; init; }
 
     public required decimal UnitPrice { get; init; }

@@ -4,11 +4,13 @@ using Ecom.Algorithms.Recommendation;
 namespace Ecom.Lab.Evaluate;
 
 /// <summary>
-/// How well the next item of a session is predicted. Settings and weights are chosen on the last tenth of the training
-/// sessions, everything is then fitted to all of them, and the test is read once.
+/// Evaluates next-item prediction in sessions. Settings and weights are tuned on the last tenth of the training
+/// sessions, the models are then fitted on all of them, and the test data is used once.
 /// </summary>
-/// <remarks>All items are ranked but those of the session so far; a target that training does not know is a miss.
-/// Metrics <c>hr@10</c> and <c>mrr@20</c>.</remarks>
+/// <remarks>
+/// All items except those already in the session are ranked, and a target that is not in the training data is a miss.
+/// The metrics are <c>hr@10</c> and <c>mrr@20</c>.
+/// </remarks>
 internal sealed class SessionsEvaluation(int threads, Action<string> report, CancellationToken cancellation)
 {
     public const string Blend = "blend";
@@ -116,7 +118,7 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
         return (best.Fit, best.Model);
     }
 
-    // One weight at a time, from equal ones, as long as HR@10 + MRR@20 on validation grows.
+    // Coordinate search from equal weights, keeping each change that increases HR@10 + MRR@20 on validation.
     private float[] Weigh(IRecommender[] models, List<int[]> validation, int items)
     {
         var sample = validation.Where((_, at) => at % 2 == 0).ToList();
@@ -171,7 +173,8 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
             ranks.Sum(rank => rank is > 0 and <= 20 ? 1.0 / rank : 0) / count);
     }
 
-    // From 1; 0 when nothing speaks for the target. Scores are brought to a maximum of 1 before they are added.
+    // Returns the one-based rank, or 0 if the target has no positive score. Each model's scores are scaled to a maximum
+    // of 1 before they are added.
     private static int Rank(
         IReadOnlyList<IRecommender> models, float[] weights, int[] session, float[] sum, float[] own)
     {
@@ -218,7 +221,7 @@ internal sealed class SessionsEvaluation(int threads, Action<string> report, Can
         return rank;
     }
 
-    /// <param name="Name">What the rows call it.</param>
-    /// <param name="Settings">What is tried on validation.</param>
+    /// <param name="Name">The name shown in the results.</param>
+    /// <param name="Settings">The candidate settings to try on the validation data.</param>
     private sealed record Family(string Name, Fit[] Settings);
 }

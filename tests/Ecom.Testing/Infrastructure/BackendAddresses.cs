@@ -6,7 +6,7 @@ using Testcontainers.Redis;
 
 namespace Ecom.Testing.Infrastructure;
 
-/// <summary>Finds or starts the servers of a test run, once a process.</summary>
+/// <summary>Finds or starts the servers of a test run, once per process.</summary>
 internal static class BackendAddresses
 {
     private const string DefaultDockerSocket = "/var/run/docker.sock";
@@ -14,7 +14,9 @@ internal static class BackendAddresses
 
     private static readonly Lazy<Task<InfrastructureAddresses>> _found = new(FindAsync);
 
-    /// <summary>In this order: given in the environment; a Docker engine's containers; private instances.</summary>
+    /// <summary>
+    /// Returns the servers named in the environment, or else Docker containers, or else private instances.
+    /// </summary>
     public static Task<InfrastructureAddresses> GetAsync() => _found.Value;
 
     private static async Task<InfrastructureAddresses> FindAsync()

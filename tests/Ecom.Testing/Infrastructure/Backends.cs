@@ -12,14 +12,14 @@ using Xunit;
 namespace Ecom.Testing.Infrastructure;
 
 /// <summary>A PostgreSQL database for one service of one test class.</summary>
-/// <param name="ConnectionString">Of the role that owns the schema and nothing else, as in production.</param>
-/// <param name="AdministratorConnectionString">Of a superuser, in the same database.</param>
+/// <param name="ConnectionString">Connects as the role that owns only the schema, as in production.</param>
+/// <param name="AdministratorConnectionString">Connects to the same database as a superuser.</param>
 /// <param name="Schema">The service's schema, empty; it is the role's search path.</param>
 public sealed record TestDatabase(string ConnectionString, string AdministratorConnectionString, string Schema);
 
 /// <summary>
-/// Real PostgreSQL, Redis and RabbitMQ for a test class (<c>IClassFixture&lt;Backends&gt;</c>). What a class creates
-/// here is its own, and is removed when the class is done. Without a server the tests fail; none is skipped.
+/// Provides real PostgreSQL, Redis and RabbitMQ to a test class (<c>IClassFixture&lt;Backends&gt;</c>). Resources are
+/// private to the class and removed when it finishes. Without a server, tests fail rather than skip.
 /// </summary>
 /// <remarks>
 /// Servers are taken in this order: addresses in <c>ECOM_TEST_POSTGRES</c>, <c>ECOM_TEST_REDIS</c>,
@@ -46,7 +46,7 @@ public sealed class Backends : IAsyncLifetime
     /// <inheritdoc />
     public async Task InitializeAsync()
     {
-        // No test fails because the machine stood still for some seconds.
+        // Long timeouts keep a stall of a few seconds from failing a test.
         var found = await BackendAddresses.GetAsync();
         _addresses = found with
         {
@@ -58,7 +58,7 @@ public sealed class Backends : IAsyncLifetime
         };
     }
 
-    /// <summary>A fresh database with the schema, the tables and the role of one service.</summary>
+    /// <summary>Creates a database with the schema, tables and role of one service.</summary>
     /// <param name="schema">For example <c>feature_store</c>.</param>
     public async Task<TestDatabase> CreateDatabaseAsync(string schema)
     {
@@ -67,7 +67,9 @@ public sealed class Backends : IAsyncLifetime
             : await CreateEmptyDatabaseAsync(schema);
     }
 
-    /// <summary>The same with rows. They are made once a class: each further call gets a copy.</summary>
+    /// <summary>
+    /// Creates a service's database with rows. It is filled once per class, and each call gets a copy.
+    /// </summary>
     /// <param name="schema">For example <c>feature_store</c>.</param>
     /// <param name="fill">SQL that a superuser runs in the schema.</param>
     public async Task<TestDatabase> CreateFilledDatabaseAsync(string schema, string fill)
@@ -87,7 +89,7 @@ public sealed class Backends : IAsyncLifetime
         return await CopyAsync(filled);
     }
 
-    /// <summary>The same without tables, for what starts on older ones.</summary>
+    /// <summary>Creates a service's database without tables, for tests that start from an older schema.</summary>
     /// <param name="schema">For example <c>feature_store</c>.</param>
     public async Task<TestDatabase> CreateEmptyDatabaseAsync(string schema)
     {
@@ -100,7 +102,7 @@ public sealed class Backends : IAsyncLifetime
         return new TestDatabase(strings[0], administrator.ConnectionString, schema);
     }
 
-    /// <summary>StackExchange.Redis configuration with an empty database of its own as the default one.</summary>
+    /// <summary>Returns a StackExchange.Redis configuration whose default database is empty and private.</summary>
     public async Task<string> CreateRedisDatabaseAsync()
     {
         await using var connection = await ConnectionMultiplexer.ConnectAsync($"{Addresses.Redis},allowAdmin=true");
@@ -112,7 +114,7 @@ public sealed class Backends : IAsyncLifetime
         return $"{Addresses.Redis},defaultDatabase={number}";
     }
 
-    /// <summary>Address of an empty RabbitMQ virtual host.</summary>
+    /// <summary>Creates an empty RabbitMQ virtual host and returns its address.</summary>
     /// <returns><c>amqp://user:password@host:port/vhost</c></returns>
     public Task<Uri> CreateVirtualHostAsync()
     {
@@ -121,7 +123,7 @@ public sealed class Backends : IAsyncLifetime
         return CreateVirtualHostAsync(name);
     }
 
-    /// <summary>A virtual host without messages that may have the queues of a service already.</summary>
+    /// <summary>Borrows a virtual host that has no messages but may already have the service's queues.</summary>
     /// <param name="service">For example <c>forecasting</c>.</param>
     public async Task<LentVirtualHost> BorrowVirtualHostAsync(string service)
     {
@@ -138,7 +140,7 @@ public sealed class Backends : IAsyncLifetime
             && await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<object[]>() is [_, ..];
     }
 
-    /// <summary>A broker that only this class uses, and that it may stop and start.</summary>
+    /// <summary>Starts a dedicated broker that the class may stop and restart.</summary>
     public async Task<OwnBroker> StartOwnBrokerAsync()
     {
         var broker = new OwnBroker(OwnFolder());
@@ -146,7 +148,7 @@ public sealed class Backends : IAsyncLifetime
         return broker;
     }
 
-    /// <summary>A PostgreSQL server that only this class uses, and that it may stop, start and set.</summary>
+    /// <summary>Starts a dedicated PostgreSQL server that the class may stop, restart and configure.</summary>
     public async Task<OwnPostgres> StartOwnPostgresAsync()
     {
         var postgres = new OwnPostgres(OwnFolder());
@@ -159,7 +161,7 @@ public sealed class Backends : IAsyncLifetime
     public Task<string> StartOwnPgBouncerAsync(TestDatabase database) =>
         OwnPgBouncer.StartAsync(new InstanceDirectory(OwnFolder()), database.ConnectionString);
 
-    /// <summary>A Redis that only this class uses, and that it may kill, empty and start.</summary>
+    /// <summary>Starts a dedicated Redis that the class may kill, empty and restart.</summary>
     public async Task<OwnRedis> StartOwnRedisAsync()
     {
         var redis = new OwnRedis(OwnFolder());
@@ -167,7 +169,7 @@ public sealed class Backends : IAsyncLifetime
         return redis;
     }
 
-    /// <summary>A Redis Cluster of three primaries that only this class uses.</summary>
+    /// <summary>Starts a dedicated Redis Cluster with three primaries.</summary>
     public async Task<OwnRedisCluster> StartOwnRedisClusterAsync()
     {
         var cluster = new OwnRedisCluster(OwnFolder);
@@ -178,7 +180,7 @@ public sealed class Backends : IAsyncLifetime
     /// <inheritdoc />
     public async Task DisposeAsync()
     {
-        // Each one waits for a checkpoint: those that are dropped together wait for the same.
+        // Each drop waits for a checkpoint, and concurrent drops share one.
         await Task.WhenAll(_databases.Select(one =>
             ServiceDatabase.DropAsync(Addresses.Postgres, one.Database, one.Role)));
 
@@ -205,7 +207,7 @@ public sealed class Backends : IAsyncLifetime
         return new UriBuilder(Addresses.RabbitMq) { Path = name }.Uri;
     }
 
-    // Its tables belong to the same role.
+    // The copy's tables belong to the same role as the template's.
     private async Task<TestDatabase> CopyAsync(TestDatabase template)
     {
         var name = $"test_{template.Schema}_{NewSuffix()}";

@@ -7,8 +7,8 @@ using RabbitMQ.Client;
 namespace Ecom.Testing.Infrastructure;
 
 /// <summary>
-/// A virtual host that one test after another uses for the same service. It has no messages and no queues but the
-/// service's own, which cost the broker more to make than all that most tests send.
+/// A pooled virtual host that successive tests reuse for the same service. It has no messages and only the service's
+/// queues, which take the broker longer to create than most tests' messages take to deliver.
 /// </summary>
 public sealed class LentVirtualHost : IDisposable
 {
@@ -22,7 +22,7 @@ public sealed class LentVirtualHost : IDisposable
     /// <summary><c>amqp://user:password@host:port/vhost</c></summary>
     public Uri Address { get; }
 
-    /// <summary>Gives it back. Whatever used it must have stopped.</summary>
+    /// <summary>Returns the virtual host to the pool. Everything that used it must have stopped.</summary>
     public void Dispose() => Interlocked.Exchange(ref _home, null)?.Enqueue(Address);
 
     internal static async Task<LentVirtualHost> TakeAsync(
@@ -67,7 +67,7 @@ public sealed class LentVirtualHost : IDisposable
         }
     }
 
-    // Nothing tells the last test of a run that it is the last.
+    // Removes the virtual hosts of earlier runs, because the last test of a run cannot know that it is the last.
     private static async Task RemoveLeftOverAsync(HttpClient management)
     {
         foreach (var name in await NamesAsync(management, "api/vhosts"))

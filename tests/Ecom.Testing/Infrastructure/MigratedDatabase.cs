@@ -11,13 +11,13 @@ using Npgsql;
 namespace Ecom.Testing.Infrastructure;
 
 /// <summary>
-/// A database with all tables of a service, of which tests get copies: a copy costs a fifth of running all migrations.
+/// A migrated template database that tests copy, which takes a fifth of the time of running all migrations.
 /// </summary>
 internal static class MigratedDatabase
 {
     private static readonly ConcurrentDictionary<string, Lazy<Task<TestDatabase>>> _made = [];
 
-    /// <summary>The database of a service, made at the first call.</summary>
+    /// <summary>Returns a service's template database, creating it on the first call.</summary>
     /// <param name="administrator">Connection string of a superuser.</param>
     /// <param name="schema">The service's schema, for example "feature_store".</param>
     /// <returns>Null if no service has this schema.</returns>
@@ -33,7 +33,7 @@ internal static class MigratedDatabase
 
     private static async Task<TestDatabase> MakeAsync(string administrator, string schema, Assembly service)
     {
-        // Servers may keep running until the next test run, whose migrations may be others.
+        // The servers may outlive this test run, and the next run may have different migrations.
         var version = $"{service.ManifestModule.ModuleVersionId}{typeof(Migrator).Module.ModuleVersionId}";
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(version + administrator)));
         var name = $"migrated_{schema}_{hash[..12]}";

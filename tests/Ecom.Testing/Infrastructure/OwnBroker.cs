@@ -2,8 +2,10 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Testing.Infrastructure;
 
-/// <summary>A RabbitMQ broker of one test, for tests of what happens while the broker is down.</summary>
-/// <remarks>It keeps address, queues and messages over <see cref="StopAsync"/> and <see cref="StartAsync"/>.</remarks>
+/// <summary>A dedicated RabbitMQ broker for testing outages.</summary>
+/// <remarks>
+/// It keeps its address, queues and messages across <see cref="StopAsync"/> and <see cref="StartAsync"/>.
+/// </remarks>
 public sealed class OwnBroker
 {
     private readonly InstanceDirectory _instance;
@@ -18,7 +20,7 @@ public sealed class OwnBroker
     /// <summary><c>amqp://user:password@127.0.0.1:port/ecom</c>.</summary>
     public Uri Address => _server.Address;
 
-    /// <summary>Starts the broker and waits until it answers; some seconds.</summary>
+    /// <summary>Starts the broker and waits until it responds, which takes a few seconds.</summary>
     public async Task StartAsync()
     {
         await DebianPackages.EnsureAsync([RabbitMqServer.Name], _ => { }, default);
@@ -49,7 +51,9 @@ public sealed class OwnBroker
         return new UriBuilder(Address) { Scheme = "amqps", Port = port }.Uri;
     }
 
-    /// <summary>Sets or ends the memory alarm: while it is on, the broker reads nothing from publishers.</summary>
+    /// <summary>
+    /// Raises or clears the memory alarm. While it is raised, the broker reads nothing from publishers.
+    /// </summary>
     public Task AlarmAsync(bool isOn) =>
         _server.ControlAsync(["set_vm_memory_high_watermark", isOn ? "0" : "0.25"], default);
 }

@@ -3,19 +3,19 @@ using Npgsql;
 
 namespace Ecom.Testing.Infrastructure;
 
-/// <summary>PgBouncer in transaction mode. It gives each transaction another session, if it has one.</summary>
+/// <summary>Runs PgBouncer in transaction mode, giving each transaction a different session when possible.</summary>
 internal static class OwnPgBouncer
 {
     private const string Name = DebianPackages.PgBouncer;
 
-    /// <returns>The connection string that leads to the same database through it.</returns>
+    /// <returns>A connection string for the same database through PgBouncer.</returns>
     public static async Task<string> StartAsync(InstanceDirectory instance, string connectionString)
     {
         await DebianPackages.EnsureAsync([Name], _ => { }, default);
         var account = new ServerAccount("postgres");
         var server = new NpgsqlConnectionStringBuilder(connectionString);
 
-        // Under PostgreSQL's name, the folder is deleted with the instance.
+        // Using PostgreSQL's folder ensures that it is deleted with the instance.
         var folder = await account.FolderAsync(instance, PostgresServer.Name, default);
         var port = await instance.Ports.ForAsync(Name, default);
         instance.WritePrivate($"{PostgresServer.Name}/users", $"\"{server.Username}\" \"{server.Password}\"\n");

@@ -3,8 +3,8 @@ using Npgsql;
 
 namespace Ecom.Testing.Infrastructure;
 
-/// <summary>A PostgreSQL server of one test, for tests of what happens while it is down or set otherwise.</summary>
-/// <remarks>It keeps address and data over <see cref="StopAsync"/> and <see cref="StartAsync"/>.</remarks>
+/// <summary>A dedicated PostgreSQL server for testing outages and other settings.</summary>
+/// <remarks>It keeps its address and data across <see cref="StopAsync"/> and <see cref="StartAsync"/>.</remarks>
 public sealed class OwnPostgres
 {
     private readonly InstanceDirectory _instance;
@@ -16,7 +16,7 @@ public sealed class OwnPostgres
         _server = new PostgresServer(_instance, durable: false);
     }
 
-    /// <summary>Starts the server and waits until it answers; the first time some seconds.</summary>
+    /// <summary>Starts the server and waits until it responds. The first start takes a few seconds.</summary>
     public async Task StartAsync()
     {
         await DebianPackages.EnsureAsync([PostgresServer.Name], _ => { }, default);
@@ -31,7 +31,7 @@ public sealed class OwnPostgres
     /// <summary>Stops the server; connections break, and new ones are refused.</summary>
     public Task StopAsync() => _server.StopAsync(default);
 
-    /// <summary>A fresh database with the schema and the role of one service.</summary>
+    /// <summary>Creates a database with the schema and role of one service.</summary>
     public async Task<TestDatabase> CreateDatabaseAsync(string schema)
     {
         var owner = new SchemaOwner(schema, $"ecom_{schema}", Guid.NewGuid().ToString("n"));
@@ -40,7 +40,7 @@ public sealed class OwnPostgres
         return new TestDatabase(strings[0], administrator.ConnectionString, schema);
     }
 
-    /// <summary>Runs one statement as superuser, in no transaction.</summary>
+    /// <summary>Runs one statement as superuser, outside a transaction.</summary>
     public async Task ExecuteAsync(string sql)
     {
         await using var connection = new NpgsqlConnection(_server.ConnectionString + ";Pooling=false");

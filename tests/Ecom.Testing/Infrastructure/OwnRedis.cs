@@ -2,7 +2,7 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Testing.Infrastructure;
 
-/// <summary>A Redis server of one test, for tests of what happens when Redis dies or loses its data.</summary>
+/// <summary>A dedicated Redis server for testing crashes and data loss.</summary>
 /// <remarks>It keeps its address, and its append-only file unless <see cref="DeleteFiles"/> is called.</remarks>
 public sealed class OwnRedis
 {
@@ -23,7 +23,7 @@ public sealed class OwnRedis
 
     private string Data => Path.Combine(_instance.Root, RedisServer.Name, "appendonlydir");
 
-    /// <summary>Starts the server and waits until it answers.</summary>
+    /// <summary>Starts the server and waits until it responds.</summary>
     public async Task StartAsync()
     {
         await DebianPackages.EnsureAsync([RedisServer.Name], _ => { }, default);
@@ -35,12 +35,12 @@ public sealed class OwnRedis
         await _server.StartAsync(default);
     }
 
-    /// <summary>From the next start on, it has these further lines in its configuration.</summary>
+    /// <summary>Sets additional configuration lines, which apply from the next start.</summary>
     public void Configure(string settings) => _server = new RedisServer(_instance, durable: true, settings);
 
-    /// <summary>Starts it for the first time as a node of a cluster, without slots and alone.</summary>
-    /// <param name="password">That of all nodes.</param>
-    /// <returns>Its port for clients, and that for other nodes.</returns>
+    /// <summary>Starts the server for the first time as a cluster node without slots or peers.</summary>
+    /// <param name="password">The password shared by all nodes.</param>
+    /// <returns>The client port and the cluster bus port.</returns>
     internal async Task<(int Port, int BusPort)> StartAsNodeAsync(string password)
     {
         var port = await _instance.Ports.ForAsync(RedisServer.Name, default);
@@ -63,11 +63,11 @@ public sealed class OwnRedis
     public Task KillAsync() =>
         _instance.Processes.StopAsync(RedisServer.Name, Kill, TimeSpan.FromSeconds(20), default);
 
-    /// <summary>Its append-only file as it is on disk, by the names of its parts.</summary>
+    /// <summary>Returns the parts of the append-only file as they are on disk, keyed by file name.</summary>
     public Dictionary<string, byte[]> ReadFiles() =>
         Directory.GetFiles(Data).ToDictionary(file => Path.GetFileName(file), File.ReadAllBytes);
 
-    /// <summary>Puts another one in its place. The server must be stopped.</summary>
+    /// <summary>Replaces the append-only file. The server must be stopped.</summary>
     public void ReplaceFiles(Dictionary<string, byte[]> files)
     {
         Directory.Delete(Data, recursive: true);
@@ -78,6 +78,6 @@ public sealed class OwnRedis
         }
     }
 
-    /// <summary>Deletes the data of the stopped server, as a lost disk does.</summary>
+    /// <summary>Deletes the data of the stopped server, simulating a lost disk.</summary>
     public void DeleteFiles() => ServerAccount.Purge(_instance, RedisServer.Name);
 }

@@ -2,7 +2,9 @@ using StackExchange.Redis;
 
 namespace Ecom.Testing.Infrastructure;
 
-/// <summary>A Redis Cluster of one test: three primaries with append-only files, a third of the slots each.</summary>
+/// <summary>
+/// A dedicated Redis Cluster of three primaries, each with an append-only file and a third of the slots.
+/// </summary>
 /// <remarks>Nodes are numbered in the order in which they were added.</remarks>
 public sealed class OwnRedisCluster
 {
@@ -19,7 +21,7 @@ public sealed class OwnRedisCluster
     public string Configuration =>
         $"{string.Join(',', _nodes.Select(node => $"127.0.0.1:{node.Port}"))},password={_password}";
 
-    /// <summary>A node, to kill, empty and start.</summary>
+    /// <summary>Gets a node, which a test can kill, empty and start.</summary>
     public OwnRedis this[int node] => _nodes[node].Server;
 
     /// <summary>Sends a command to one node.</summary>
@@ -33,8 +35,8 @@ public sealed class OwnRedisCluster
     /// <summary>The id of a node in the cluster.</summary>
     public async Task<string> IdAsync(int node) => (await RunAsync(node, "CLUSTER", "MYID")).ToString();
 
-    /// <summary>Adds a replica of a primary, and waits until it has the data and all know it.</summary>
-    /// <returns>Its number.</returns>
+    /// <summary>Adds a replica of a primary, and waits until it has the data and all nodes know it.</summary>
+    /// <returns>The node number of the replica.</returns>
     public async Task<int> AddReplicaAsync(int primary)
     {
         var replica = await AddAsync();
@@ -76,7 +78,7 @@ public sealed class OwnRedisCluster
         return _nodes.Count - 1;
     }
 
-    // Each one that was there before: to hear of it from others takes seconds.
+    // Introduces the node to every earlier node, because gossip takes seconds.
     private async Task MeetAsync(int node)
     {
         foreach (var (_, port, busPort) in _nodes[..node])

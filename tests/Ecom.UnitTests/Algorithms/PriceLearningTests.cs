@@ -88,7 +88,7 @@ public sealed class PriceLearningTests
         var (units, shop, prices) = (new double[Days], new double[Days], new double[Days]);
         for (var day = 0; day < Days; day++)
         {
-            // A week of a sale every two months, each in another week.
+            // A one-week sale every two months, in a different week for each product.
             shop[day] = 80 + (20 * Math.Sin(day / 58.0));
             prices[day] = (day + (int.Parse(product[1..], CultureInfo.InvariantCulture) * 9)) % 56 < 7 ? 0.75 : 1;
             units[day] = Poisson(level * shop[day] / 80 * Math.Pow(prices[day], elasticity));

@@ -4,7 +4,7 @@ using MassTransit;
 
 namespace Ecom.UnitTests.Architecture;
 
-/// <summary>One message, one consumer, one class, named after the message, in the namespace Consumers.</summary>
+/// <summary>Each consumer is one class for one message, named after that message.</summary>
 public sealed class ConsumerTests
 {
     private const string Using = """

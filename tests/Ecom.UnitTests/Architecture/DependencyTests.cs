@@ -2,13 +2,13 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.UnitTests.Architecture;
 
-/// <summary>Where stores and the bus may be seen, and that algorithms see neither.</summary>
+/// <summary>Checks which types may use the stores and the bus, and that algorithms use neither.</summary>
 public sealed partial class DependencyTests
 {
     private static readonly string[] _storage = ["Npgsql.", "Dapper.", "StackExchange.Redis."];
     private static readonly string[] _bus = ["MassTransit.", "RabbitMQ."];
 
-    // Input and output, hosting and the wall clock: what makes a result depend on more than its arguments.
+    // I/O, hosting and the wall clock make a result depend on more than its arguments.
     private static readonly string[] _impure =
     [
         .. _storage, .. _bus, "System.Net.", "Microsoft.AspNetCore.", "Microsoft.Extensions.", "System.IO.File",
@@ -95,7 +95,7 @@ public sealed partial class DependencyTests
             _storage,
             "move the access to a class in the namespace Storage.");
 
-    // To catch that a store is down is not to use it.
+    // Catching a store's exception does not count as using the store.
     private static TypeUses WithoutExceptions(TypeUses type) =>
         type with { Uses = [.. type.Uses.Where(use => !use.EndsWith("Exception", StringComparison.Ordinal))] };
 
@@ -105,7 +105,7 @@ public sealed partial class DependencyTests
             _bus,
             "consumers, jobs and endpoints translate; what they call does not know the bus.");
 
-    // The defaults and each Composition register the clients; command line and lab look at servers directly.
+    // The defaults and each Composition register the clients. The command line and the lab access servers directly.
     private static bool IsExempt(TypeUses type) =>
         type.Project is "Ecom.ServiceDefaults" or "Ecom.Cli" or "ecom-cli" or "Ecom.Lab"
         || Composition().IsMatch(type.Type);

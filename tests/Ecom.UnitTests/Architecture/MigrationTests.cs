@@ -1,8 +1,8 @@
 namespace Ecom.UnitTests.Architecture;
 
 /// <summary>
-/// Migrations run in the order of their names and are remembered by them: a number names one, so that two branches that
-/// took the same one see it before they run in whatever order their words have.
+/// Migrations run in name order and are recorded by name. Numbers must be unique, so that a clash between two branches
+/// is noticed before the migrations run in an arbitrary order.
 /// </summary>
 public sealed class MigrationTests
 {

@@ -5,8 +5,8 @@ using Microsoft.CodeAnalysis.CSharp;
 namespace Ecom.UnitTests.Architecture;
 
 /// <summary>
-/// An assembly compiled from the sources of a test, to see a guard catch what is wrong in them. All cases of a test
-/// share one, since compiling is what takes time; each has a namespace of its own.
+/// Compiles a test's sources into an assembly, to check that a guard catches their violations. Compiling is slow, so
+/// all cases of a test share one assembly, each in its own namespace.
 /// </summary>
 internal sealed class PlantedAssembly : IDisposable
 {
@@ -16,7 +16,7 @@ internal sealed class PlantedAssembly : IDisposable
         global using System.Threading.Tasks;
         """;
 
-    // What the planted sources mention, and no more: every reference is read at each compilation.
+    // Only the assemblies that the sources use, because every reference is read on each compilation.
     private static readonly string[] _mentioned =
     [
         "System.Private.CoreLib", "System.Runtime", "System.Collections", "System.Threading", "System.Net.Http",
@@ -46,7 +46,7 @@ internal sealed class PlantedAssembly : IDisposable
         _types = new(() => new AssemblyLoadContext(name: null, isCollectible: true)
             .LoadFromStream(new MemoryStream(File.ReadAllBytes(_file))).GetTypes());
 
-        // ArchUnitNET remembers what it has read by the name of the module.
+        // ArchUnitNET caches what it has read by module name.
         var options = new CSharpCompilationOptions(
             OutputKind.DynamicallyLinkedLibrary,
             moduleName: $"{project}.{Guid.NewGuid():n}.dll",
@@ -60,7 +60,7 @@ internal sealed class PlantedAssembly : IDisposable
 
     public string Folder => _folder.FullName;
 
-    /// <summary>The types of one case, loaded apart from the real assembly of the same name.</summary>
+    /// <summary>Returns the types of one case, loaded separately from the real assembly of the same name.</summary>
     public Type[] Types(int index) => [.. _types.Value.Where(type => type.Namespace == $"{_space}{index}")];
 
     /// <summary>Whether a full name of a type belongs to a case.</summary>

@@ -9,7 +9,7 @@ internal static class ReferenceTable
         "Ecom.Profiling", "Ecom.Fraud", "Ecom.Console",
     ];
 
-    // What a service may use; what brings native files is for training alone.
+    // The projects that a service may use. Those with native files are only for training.
     private static readonly string[] _ofServices =
     [
         "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.Rules", "Ecom.ServiceDefaults", "Ecom.Client",
@@ -41,7 +41,7 @@ internal static class ReferenceTable
 
     public static IReadOnlyList<string> Services => _services;
 
-    /// <summary>Null if the reference is allowed, else what to do about it.</summary>
+    /// <summary>Returns null if the reference is allowed, or else advice on how to fix it.</summary>
     public static string? Forbidden(string from, string to)
     {
         if (from == to || !IsKnown(to))
@@ -63,7 +63,7 @@ internal static class ReferenceTable
             : $"{from} may not use {to}.";
     }
 
-    /// <summary>Project that a type belongs to by its name, since namespaces begin with the project's name.</summary>
+    /// <summary>Returns the project of a type from its name, since namespaces start with the project name.</summary>
     public static string? ProjectOf(string type) =>
         Array.Find(_prefixes, prefix => type.StartsWith(prefix, StringComparison.Ordinal))?[..^1];
 

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 
 namespace Ecom.UnitTests.Architecture;
 
-/// <summary>Who may reference whom, held twice: in the project files and in what was compiled.</summary>
+/// <summary>Checks the allowed references both in the project files and in the compiled code.</summary>
 public sealed class ReferenceTests
 {
     [Fact]

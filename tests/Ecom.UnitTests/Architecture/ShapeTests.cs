@@ -91,7 +91,7 @@ public sealed class ShapeTests
         Assert.All(cases, (one, i) => Assert.Equal(one.Caught, Lonely(planted.Types(i), planted.Types(i)).Any()));
     }
 
-    // What reads and writes a contract as JSON is no contract.
+    // A JSON converter for a contract is not itself a contract.
     private static bool IsWritten(Type type) =>
         type.Namespace?.StartsWith("Ecom.", StringComparison.Ordinal) == true
         && !type.IsAssignableTo(typeof(JsonConverter))

@@ -2,13 +2,13 @@ using ArchUnitNET.Loader;
 
 namespace Ecom.UnitTests.Architecture;
 
-/// <summary>A type of ours and the full names of the types that its code uses, bodies included.</summary>
+/// <summary>A type of this solution and the full names of the types that it uses, including in method bodies.</summary>
 internal sealed record TypeUses(string Project, string Type, IReadOnlyList<string> Uses)
 {
     private static readonly Lazy<TypeUses[]> _all = new(() => In(AppContext.BaseDirectory));
 
     /// <summary>
-    /// Every type of services, shared projects, simulator and command line; the tests' own are left out.
+    /// Gets every type of the services, shared projects, simulator and command line, excluding test types.
     /// </summary>
     public static IReadOnlyList<TypeUses> All => _all.Value;
 

@@ -4,7 +4,7 @@ using static Ecom.UnitTests.Cli.ScriptedSystem;
 
 namespace Ecom.UnitTests.Cli;
 
-/// <summary>What follows an import when training or another service does not do what is hoped for.</summary>
+/// <summary>Tests the first training after an import when training or another service fails.</summary>
 public sealed class FirstModelsTests : IAsyncLifetime
 {
     private const string Trees = "fraud-trees";

@@ -8,7 +8,9 @@ using Microsoft.Extensions.Logging;
 
 namespace Ecom.UnitTests.Cli;
 
-/// <summary>All services on one port, for a shop with a fraud model alone. A test says how each run ends.</summary>
+/// <summary>
+/// Simulates all services on one port, for a shop with only a fraud model. The test scripts the outcome of each run.
+/// </summary>
 internal sealed class ScriptedSystem : IAsyncDisposable
 {
     public const string Promoted = "promoted";
@@ -38,21 +40,23 @@ internal sealed class ScriptedSystem : IAsyncDisposable
         });
     }
 
-    /// <summary>By trainer: <see cref="Promoted"/>, <see cref="Refused"/>, "failed" or "cancelled".</summary>
+    /// <summary>
+    /// Gets the outcome of each trainer's run: <see cref="Promoted"/>, <see cref="Refused"/>, "failed" or "cancelled".
+    /// </summary>
     public Dictionary<string, string> Ends { get; } = [];
 
-    /// <summary>Bodies of the runs that were asked for.</summary>
+    /// <summary>Gets the bodies of the run requests.</summary>
     public ConcurrentQueue<JsonNode> Runs { get; } = [];
 
-    /// <summary>Statuses that the next requests get instead of an answer.</summary>
+    /// <summary>Gets the error statuses that the next requests receive instead of a normal response.</summary>
     public ConcurrentQueue<int> Refusals { get; init; } = [];
 
-    /// <summary>What every service's health shows.</summary>
+    /// <summary>Gets or sets the health checks that every service reports.</summary>
     public object[] Checks { get; set; } = [];
 
     public bool HasChampion { get; set; }
 
-    /// <summary>A path whose requests are taken and never answered.</summary>
+    /// <summary>Gets or sets a path whose requests are accepted but never get a response.</summary>
     public string Silent { get; set; } = "/none";
 
     private string? Challenger { get; set; }

@@ -6,7 +6,7 @@ using Ecom.Contracts.Orders;
 
 namespace Ecom.UnitTests.Cli;
 
-/// <summary>The recount that every service is judged by.</summary>
+/// <summary>Tests the independent recount that every service is validated against.</summary>
 public sealed class ShopTruthTests
 {
     private static readonly DateTimeOffset _now = new(2026, 12, 1, 12, 0, 0, TimeSpan.Zero);

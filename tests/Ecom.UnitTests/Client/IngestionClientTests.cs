@@ -104,7 +104,7 @@ public sealed class IngestionClientTests
         Assert.Equal(1, line.GetProperty("quantity").GetInt32());
     }
 
-    // Answers with the given statuses in turn, then with the last one for ever; keeps what it was sent.
+    // Responds with the given statuses in turn, then repeats the last one. Records the request bodies.
     private sealed class Platform(params HttpStatusCode[] statuses) : HttpMessageHandler
     {
         public List<string> Bodies { get; } = [];

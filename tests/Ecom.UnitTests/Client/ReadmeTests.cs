@@ -4,10 +4,10 @@ using Microsoft.CodeAnalysis.CSharp;
 
 namespace Ecom.UnitTests.Client;
 
-/// <summary>What a reader copies from a page into a new console program compiles as it stands.</summary>
+/// <summary>The examples in the documentation compile unchanged in a new console program.</summary>
 public sealed partial class ReadmeTests
 {
-    // What every new program of the SDK has.
+    // The implicit usings of a new SDK project.
     private const string Usings = """
         global using System;
         global using System.Collections.Generic;

@@ -269,7 +269,7 @@ public sealed class RecommendationClientTests
             settings.RecommendationAddress = new Uri("http://127.0.0.1:9");
             settings.ApiKey = Key;
 
-            // A busy machine must not decide these tests.
+            // A long timeout keeps a busy machine from failing these tests.
             settings.AttemptTimeout = TimeSpan.FromSeconds(20);
             settings.TotalTimeout = TimeSpan.FromSeconds(60);
             configure?.Invoke(settings);
@@ -310,7 +310,7 @@ public sealed class RecommendationClientTests
         return answer;
     }
 
-    // Answers what the test says, by the number of the request; hangs where it says nothing.
+    // Responds as the test specifies for each request number, or hangs if it specifies nothing.
     private sealed class Platform : HttpMessageHandler
     {
         public Func<int, HttpResponseMessage>? Then { get; set; }

@@ -7,7 +7,7 @@ using MassTransit.Serialization;
 
 namespace Ecom.UnitTests.Contracts;
 
-/// <summary>What was once put on the wire can be read for ever.</summary>
+/// <summary>Every message format that was ever published stays readable.</summary>
 public sealed class GoldenFileTests
 {
     private const string Known = """{"id":"1","lines":[{"product":"A","note":"x"}],"kind":"First","rates":{"a":1.5}}""";

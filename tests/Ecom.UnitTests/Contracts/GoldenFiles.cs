@@ -6,14 +6,14 @@ using MassTransit.Serialization;
 namespace Ecom.UnitTests.Contracts;
 
 /// <summary>
-/// One file a message, as it is on the wire: <c>Orders.OrderPlaced.json</c> is today's form, fully populated;
-/// <c>Orders.OrderPlaced.1.json</c>, <c>.2.json</c>… are earlier forms, which stay readable for ever.
+/// Checks one file per message in its wire format. <c>Orders.OrderPlaced.json</c> is the current form, fully populated.
+/// <c>Orders.OrderPlaced.1.json</c>, <c>.2.json</c> and so on are earlier forms, which must stay readable.
 /// </summary>
 internal static class GoldenFiles
 {
     private static readonly JsonSerializerOptions _wire = SystemTextJsonMessageSerializer.Options;
 
-    /// <summary>What is wrong with a folder of golden files.</summary>
+    /// <summary>Returns the problems in a folder of golden files.</summary>
     public static IEnumerable<string> Violations(string folder, IReadOnlyList<Type> messages)
     {
         var files = Repository.FilesBelow(folder, "*.json").ToArray();

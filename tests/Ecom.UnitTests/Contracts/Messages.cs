@@ -12,7 +12,9 @@ internal static class Messages
 
     public static IReadOnlyList<Type> All { get; } = In(typeof(OrderPlaced).Assembly.GetExportedTypes());
 
-    /// <summary>Public records that are no part of another record: what stands at the top of an envelope.</summary>
+    /// <summary>
+    /// Returns the public records that are not part of another record, that is, the top-level messages.
+    /// </summary>
     public static IReadOnlyList<Type> In(IReadOnlyCollection<Type> types)
     {
         var records = types.Where(IsRecord).ToArray();

@@ -4,12 +4,12 @@ using Ecom.Contracts.Orders;
 namespace Ecom.UnitTests.Contracts;
 
 /// <summary>
-/// Every shop event names what it must be kept in order with: with it queues can be split over consumers and brokers
-/// without a change of contract.
+/// Every shop event has an ordering key, so that queues can be partitioned across consumers and brokers without a
+/// contract change.
 /// </summary>
 public sealed class PartitionKeyTests
 {
-    // What services say of what they worked out: one message an entity, named by its id, and last of all by version.
+    // Derived messages need no key: each concerns one entity, identified by its id and ordered by version.
     private static readonly string[] _derived =
         ["Features", "Forecasts", "Fraud", "Models", "Profiles", "Recommendations"];
 

@@ -3,7 +3,7 @@ using Ecom.Features;
 
 namespace Ecom.UnitTests.FeatureStore;
 
-/// <summary>docs/reference/features.md lists every definition with what it says, and nothing else.</summary>
+/// <summary>docs/reference/features.md lists exactly the feature definitions, with their descriptions.</summary>
 public sealed class FeaturesPageTests
 {
     private static readonly string[] _rows = [.. ShopFeatures.Set.Definitions.Select(RowOf)];

@@ -21,7 +21,7 @@ internal static class Given
             Owner = "tests",
         };
 
-    /// <summary>One definition of each aggregation, in every tile level.</summary>
+    /// <summary>Creates one definition of each aggregation, at every tile level.</summary>
     public static FeatureSet EverySort()
     {
         TimeSpan[] windows = [TimeSpan.FromMinutes(10), TimeSpan.FromDays(1), TimeSpan.FromDays(30)];

@@ -70,7 +70,7 @@ public sealed class PaymentRiskTests
 
         var values = PaymentRisk.Names.Zip(vector).ToDictionary();
 
-        // Stored models and rules know the mean of all attempts by this name.
+        // Stored models and rules use this name for the mean of all attempts.
         Assert.Equal(90_000 / (303_000 / 6.0), values["amount_over_customer_mean"], precision: 9);
         Assert.Equal(90, values["amount_over_customer_habit"]);
     }
@@ -78,7 +78,7 @@ public sealed class PaymentRiskTests
     [Fact]
     public void Refunds_are_held_against_orders_whose_payments_are_not_known()
     {
-        // A history that was imported: five orders, three of them refunded. Only the last payment came since.
+        // An imported history of five orders, three of them refunded. Only the last payment arrived afterwards.
         var vector = Replay(
         [
             .. Enumerable.Range(1, 5).Select(id => Payment(id) with
@@ -212,7 +212,7 @@ public sealed class PaymentRiskTests
         .Where(kind => payment.EntityId(kind) is not null)
         .Select(kind => new EntityKey(kind, payment.EntityId(kind)!));
 
-    // A few of everything, so that they meet; labels, orders and refunds between the payments.
+    // Uses few distinct entities so that they overlap, with labels, orders and refunds between the payments.
     private static ShopEvent[] History(int seed)
     {
         var random = new Random(seed);

@@ -43,7 +43,7 @@ public sealed class StateCodecTests
         static string Last(string text) => "001741608000000" + Head + text;
     }
 
-    // The greatest number stays: complements (~n) turn the least and the first into it.
+    // Merging keeps the largest number, so the minimum and the first time are stored as complements (~n).
     private const string Least = "-701";
     private const string Most = "700";
     private const string First = "-1741608000001";

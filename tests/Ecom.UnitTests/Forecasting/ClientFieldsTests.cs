@@ -6,7 +6,7 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.UnitTests.Forecasting;
 
-/// <summary>What forecasting answers, a program can read through the typed client.</summary>
+/// <summary>The typed client exposes every field of forecasting's responses.</summary>
 public sealed class ClientFieldsTests
 {
     private static readonly (Type Answer, Type Read)[] _pairs =

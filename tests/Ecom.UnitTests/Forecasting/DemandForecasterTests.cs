@@ -6,7 +6,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Forecasting;
 
-/// <summary>What planners order by, on the demand of a shop whose true rates are known.</summary>
+/// <summary>Tests forecasts and reorder points on a shop whose true demand rates are known.</summary>
 public sealed class DemandForecasterTests
 {
     private const int Products = 60;
@@ -68,7 +68,7 @@ public sealed class DemandForecasterTests
         _first.AddDays(units.Length - 1),
         DateTimeOffset.UnixEpoch);
 
-    // Between one piece a week and ten a day, some weeks better than others, Saturdays twice as good.
+    // Between one unit a week and ten a day, varying by week, with double sales on Saturdays.
     private static double[] UnitsOf(Random random)
     {
         var rate = Math.Exp((random.NextDouble() * 4) - 2);

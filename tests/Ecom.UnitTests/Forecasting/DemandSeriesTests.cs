@@ -15,7 +15,7 @@ public sealed class DemandSeriesTests
     [Fact]
     public void Of_a_time_without_stock_whole_weeks_are_left_out_and_the_rest_gets_the_weekday()
     {
-        // Eight days were sold out: one week goes, and a Monday gets what the Monday before sold.
+        // Eight days were sold out: one week is dropped, and a Monday gets the previous Monday's sales.
         (int, int)[] week = [(0, 7), (1, 1), (2, 1), (3, 1), (4, 1), (5, 1), (6, 1)];
 
         Assert.Equal([7, 1, 1, 1, 1, 1, 1, 7], Series(week, origin: 14, Out(inStock: null, back: null)));

@@ -3,7 +3,7 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.UnitTests.Forecasting;
 
-/// <summary>What events do, in shops whose truth is known: 40 products, two years, Saturdays twice as good.</summary>
+/// <summary>Tests event effects on synthetic shops: 40 products, two years, and double sales on Saturdays.</summary>
 public sealed class EventLearningTests
 {
     private const int Days = 730;
@@ -32,7 +32,7 @@ public sealed class EventLearningTests
     {
         SalesEvent[] sent = [Event("Fair", "other", 100)];
 
-        // One product that sells once a week tells nothing of one day.
+        // One product that sells once a week gives no evidence about a single day.
         Assert.InRange(Learn(new EventCalendar(sent), products: 1, day => day == 100 ? 3 : 1).Of(sent[0]), 0.7, 1.4);
         Assert.Equal(1, EventEffects.None.Of(sent[0]));
         Assert.Equal(0, EventEffects.None.Of(Event("Stocktaking", SalesEvent.Closed, 3)));

@@ -3,7 +3,7 @@ using Ecom.Forecasting.Storage;
 
 namespace Ecom.UnitTests.Forecasting;
 
-/// <summary>Where prices are going, in markets whose rules are known.</summary>
+/// <summary>Tests price forecasts on markets with known rules.</summary>
 public sealed class PriceOutlookTests
 {
     private static readonly DateOnly _last = new(2026, 11, 20);
@@ -11,7 +11,7 @@ public sealed class PriceOutlookTests
     [Fact]
     public void A_price_that_follows_others_is_forecast_by_theirs()
     {
-        // A month after the others the shop asks the same, give or take a percent.
+        // The shop charges the same as the others a month later, within one percent.
         var random = new Random(3);
         var others = new double[120];
         var price = 1000.0;
@@ -64,7 +64,7 @@ public sealed class PriceOutlookTests
             Seen("a", 30, 500), Seen("a", 8, 900), Seen("a", 2, 1000), Seen("b", 9, 1200), Seen("c", 3, 1300),
         ];
 
-        // Five weeks ago nobody was seen, four weeks ago it was one; b has not changed since last week.
+        // There was no observation five weeks ago and one four weeks ago. Competitor b has not changed since last week.
         Assert.Equal([500, 500, 500, 1050, 1200], PriceOutlook.MarketOf(seen, _last, 7));
     }
 

@@ -3,7 +3,7 @@ using Ecom.Forecasting.Demand;
 
 namespace Ecom.UnitTests.Forecasting;
 
-/// <summary>Holidays against calendars of these years.</summary>
+/// <summary>Checks holidays against the published calendars.</summary>
 public sealed class PublicHolidaysTests
 {
     [Theory]

@@ -5,7 +5,7 @@ using Ecom.Fraud.Alerts;
 
 namespace Ecom.UnitTests.Fraud;
 
-/// <summary>Which payments are one alert, and how urgent it is.</summary>
+/// <summary>Tests which payments share an alert, and its severity.</summary>
 public sealed class AlertKeyTests
 {
     private static readonly AlertOptions _options = new();

@@ -3,7 +3,7 @@ using Ecom.Fraud.Cases;
 
 namespace Ecom.UnitTests.Fraud;
 
-/// <summary>The life of a case.</summary>
+/// <summary>Tests the lifecycle of a case.</summary>
 public sealed class CaseMachineTests
 {
     private static readonly DateTimeOffset _now = new(2026, 3, 1, 10, 0, 0, TimeSpan.Zero);

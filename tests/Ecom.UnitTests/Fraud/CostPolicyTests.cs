@@ -8,8 +8,8 @@ public sealed class CostPolicyTests
 {
     private static readonly CostPolicy _policy = new CostOptions().ToPolicy(0, "GBP");
 
-    // Of 10,000: a fraud that passes costs 11,500, a refused genuine payment 5,000, a look 300, a tenth of the
-    // frauds, and a tenth of what refusing costs.
+    // For an amount of 10,000, an allowed fraud costs 11,500 and a blocked genuine payment 5,000. A review costs 300,
+    // plus a tenth of the fraud cost and a tenth of the blocking cost.
     [Theory]
     [InlineData(0.00, FraudDecision.Allow)]
     [InlineData(0.02, FraudDecision.Allow)] // 230 < 300 + 23
@@ -68,7 +68,7 @@ public sealed class CostPolicyTests
         Assert.NotEqual((_policy with { DelayShare = 0 }).Version, _policy.Version);
     }
 
-    // Decisions name the version of their policy, and are judged again by it.
+    // Decisions record the version of their policy, and are re-evaluated with it.
     [Fact]
     public void A_policy_of_an_earlier_release_keeps_its_version()
     {

@@ -11,10 +11,10 @@ using Ecom.Fraud.Scoring;
 
 namespace Ecom.UnitTests.Fraud;
 
-/// <summary>What nobody configured fits a shop of any currency.</summary>
+/// <summary>Default amounts suit a shop in any currency.</summary>
 public sealed class DefaultAmountTests
 {
-    /// <summary>Some 20 and 450 euros, in minor units.</summary>
+    /// <summary>Gets the equivalents of about 20 and 450 euros, in minor units.</summary>
     public static TheoryData<string, long, long> Worth => new()
     {
         { "GBP", 1_700, 39_000 },

@@ -6,7 +6,7 @@ using Ecom.Rules.Checking;
 
 namespace Ecom.UnitTests.Fraud;
 
-/// <summary>Rules can name the shop's own events, and models see what they always saw.</summary>
+/// <summary>Rules can reference custom events, while the features of models stay unchanged.</summary>
 public sealed class EventCountTests
 {
     private const string SignUp = "Newsletter Signed Up";

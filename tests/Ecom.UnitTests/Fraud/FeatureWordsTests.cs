@@ -5,7 +5,7 @@ using Ecom.Rules.Checking;
 
 namespace Ecom.UnitTests.Fraud;
 
-/// <summary>Reasons of a model are sentences.</summary>
+/// <summary>A model's reasons are complete sentences.</summary>
 public sealed class FeatureWordsTests
 {
     [Theory]

@@ -9,7 +9,7 @@ public sealed class ModelDriftTests
     private static readonly DateTimeOffset _now = new(2026, 3, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly ModelOptions _options = new();
 
-    // Half of what it learnt from was above the amount that it knows.
+    // Half of its training amounts were above its threshold.
     private static readonly ServedModel _model = new(3, PlantedFraudModel.Make(
         5_000, above: 0.6, below: 0.01, _now.AddDays(-10)), "GBP");
 

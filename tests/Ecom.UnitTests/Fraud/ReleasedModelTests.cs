@@ -6,8 +6,8 @@ using Ecom.Fraud.Scoring;
 namespace Ecom.UnitTests.Fraud;
 
 /// <summary>
-/// The file holds thirty trees that the first release grew from invented payments, over all of its features. The
-/// expected numbers are what that release said.
+/// The file holds thirty trees that the first release trained on synthetic payments, using all its features. The
+/// expected values are that release's output.
 /// </summary>
 public sealed class ReleasedModelTests
 {
@@ -35,7 +35,7 @@ public sealed class ReleasedModelTests
         Assert.Equal(contribution, said.Reasons()[0].Contribution!.Value, 1e-12);
     }
 
-    // A feature that is gone would be served as missing, without a word.
+    // A removed feature would silently be served as missing.
     [Fact]
     public void Payments_still_have_every_feature_that_it_knows() =>
         Assert.Empty(_model.Names.Except(PaymentVector.Names));

@@ -123,7 +123,7 @@ public sealed class RingTests
 
         var plan = rings.Add(Pay("p6", "me", 0, "d1"));
 
-        // Known, week, today, same-instant and me; the week's customer tied known at p3.
+        // Known, week, today, same-instant and me. The week's customer was linked to known at p3.
         Assert.Equal([5, 3, 3, 4, 2, 0, 26 * 3600], RingFeatures.Of(plan, options.Window));
         Assert.Equal(5, plan.Members.Count(member => member.CustomerId != "long-ago"));
     }
@@ -185,7 +185,7 @@ public sealed class RingTests
         return new RingPayment(id, customer, _noon.AddMinutes(minutes), [link]);
     }
 
-    /// <summary>The same by walking the whole graph again at every step.</summary>
+    /// <summary>A reference implementation that traverses the entire graph at every step.</summary>
     private sealed class NaiveRings(RingOptions options)
     {
         private readonly List<string> _customers = [];

@@ -2,7 +2,7 @@ using Ecom.Fraud.Rules;
 
 namespace Ecom.UnitTests.Fraud;
 
-/// <summary>A rule that can never match is reported, with its place.</summary>
+/// <summary>A rule that can never match is reported with the error position.</summary>
 public sealed class RuleMatchingTests
 {
     private static readonly Dictionary<string, string> _lists =

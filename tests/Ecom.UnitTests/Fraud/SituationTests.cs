@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 
 namespace Ecom.UnitTests.Fraud;
 
-/// <summary>What the default rules decide of genuine customers and of attacks.</summary>
+/// <summary>Tests the decisions of the default rules on genuine customers and on attacks.</summary>
 public sealed class SituationTests(ITestOutputHelper output)
 {
     private const int Seed = 77;

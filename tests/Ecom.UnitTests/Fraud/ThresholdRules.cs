@@ -5,7 +5,7 @@ using Ecom.Fraud.Rules;
 namespace Ecom.UnitTests.Fraud;
 
 /// <summary>
-/// The default rules as a release had them that knew only features and thresholds: what the expressions must mean.
+/// The default rules of the release that had only features and thresholds, as a reference for the expressions.
 /// </summary>
 internal static class ThresholdRules
 {
@@ -44,7 +44,7 @@ internal static class ThresholdRules
     ];
 
     /// <param name="vector">The payment.</param>
-    /// <param name="written">The same rules as expressions: their texts.</param>
+    /// <param name="written">The same rules as expressions, which provide the reason texts.</param>
     public static Verdict Judge(IReadOnlyDictionary<string, double?> vector, RuleSet written)
     {
         var texts = written.Rules.ToDictionary(rule => rule.Code, rule => rule.Rule.Text);

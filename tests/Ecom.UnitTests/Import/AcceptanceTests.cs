@@ -4,7 +4,7 @@ using Read = Ecom.UnitTests.Ingestion.Read;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>What the importer sends is what ingestion reads.</summary>
+/// <summary>Ingestion accepts everything that the importer sends.</summary>
 public sealed class AcceptanceTests : IDisposable
 {
     private readonly ShopFiles _files = new();

@@ -10,7 +10,7 @@ public sealed class ContradictingColumnTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Theory]
-    // Refunds with the sign that they have in an account.
+    // Refunds with accounting signs.
     [InlineData("""
         Order ID,Date,Email,SKU,Quantity,Price,Refund Amount
         102,2026-03-16,bob@example.com,MUG,3,10.00,-30.00
@@ -19,7 +19,7 @@ public sealed class ContradictingColumnTests : IDisposable
         Order ID,Date,Email,SKU,Quantity,Price,Qty Refunded,Refund Amount
         103,2026-03-16,bob@example.com,MUG,2,20.00,1,15.00
         """, 1, 40, 1, 15)]
-    // A kind of document, or an amount below zero, for goods that came back.
+    // Returns marked by a document type or a negative amount.
     [InlineData("""
         Transaction Type,Invoice No,Date,Email,SKU,Quantity,Unit Price,Currency
         Invoice,1,15/03/2026,ann@example.com,MUG,2,10.00,GBP
@@ -35,7 +35,7 @@ public sealed class ContradictingColumnTests : IDisposable
         1001,15/03/2026,ann@example.com,MUG,2,10.00,20.00
         1002,16/03/2026,ann@example.com,MUG,1,10.00,-10.00
         """, 1, 20, 1, 10)]
-    // A discount that the amounts have taken off, as a sum and as a share.
+    // A discount that is already deducted from the amounts, as a sum and as a percentage.
     [InlineData("""
         Order ID,Date,Email,SKU,Quantity,Discount,Line Total,Order Total
         101,2026-03-16,bob@example.com,MUG,2,2.00,18.00,18.00
@@ -44,7 +44,7 @@ public sealed class ContradictingColumnTests : IDisposable
         Invoice Number,Invoice Date,Email,SKU,Quantity,Unit Price,Discount,Line Amount,Currency
         INV-1,15/03/2026,ann@example.com,TEE,2,20.00,25,30.00,GBP
         """, 1, 30, 0, 0)]
-    // Prices of whole lines, as each total says.
+    // Prices that are line totals, as each order total confirms.
     [InlineData("""
         Order ID,Date,Email,SKU,Quantity,Price,Order Total
         101,2026-03-15,ann@example.com,MUG,2,20.00,20.00

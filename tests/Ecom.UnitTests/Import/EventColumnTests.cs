@@ -2,7 +2,7 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>A file of events that gives none is not a success.</summary>
+/// <summary>An event file that yields no events is reported as a failure.</summary>
 public sealed class EventColumnTests : IDisposable
 {
     private const string Header = "timestamp,visitorid,event,itemid,transactionid\n";

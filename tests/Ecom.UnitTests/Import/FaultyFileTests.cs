@@ -4,7 +4,7 @@ using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>Files with blank rows, titles, slips and worse.</summary>
+/// <summary>Tests files with blank rows, titles, typos and corruption.</summary>
 public sealed class FaultyFileTests : IDisposable
 {
     private const string Header =

@@ -4,10 +4,10 @@ using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>An import that finds no room says what to do, and leaves no half of a file.</summary>
+/// <summary>An import that runs out of disk space says what to do, and leaves no partial file.</summary>
 public sealed class FullDiskTests : IDisposable
 {
-    /// <summary>Linux answers each write to it as a full disk does.</summary>
+    /// <summary>A Linux device on which every write fails like a full disk.</summary>
     internal const string Full = "/dev/full";
 
     private const string Address = "http://127.0.0.1:1/";
@@ -113,7 +113,7 @@ public sealed class FullDiskTests : IDisposable
         return (state, Assert.Single(Directory.GetFiles(States)));
     }
 
-    /// <summary>Has room for the first byte of what is written.</summary>
+    /// <summary>A stream with room for only the first byte of a write.</summary>
     private sealed class NearlyFull : MemoryStream
     {
         public override void Write(ReadOnlySpan<byte> buffer)

@@ -74,7 +74,7 @@ public sealed class GroupedIdTests : IDisposable
 
     private static string[] Texts(History history) => [.. ShopFiles.Events(history).Select(item => item.GetRawText())];
 
-    // The third row goes on with the order of the second.
+    // The third row continues the order of the second.
     private static string Orders(string separator, string fraction = "") => Header + """
         999~;12~;Mug;1;2026-03-01;5;guest;France
         1_001~;90_001~;Cup;2;2026-03-02;6;1_017_850~;France

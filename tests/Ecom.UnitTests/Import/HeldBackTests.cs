@@ -2,7 +2,9 @@ using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>What is rejected can be corrected and imported: nothing of it was sent, and its file is there.</summary>
+/// <summary>
+/// Rejected rows can be corrected and imported again: none of their data was sent, and their file is retained.
+/// </summary>
 public sealed class HeldBackTests : IDisposable
 {
     private const string Header = "Order ID,Order Date,Email,SKU,Quantity,Unit Price\n";

@@ -8,7 +8,7 @@ using Ecom.UnitTests.Ingestion;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>Campaigns, tax and shipping of files are kept without changing what an order cost.</summary>
+/// <summary>Campaigns, tax and shipping are imported without changing the order total.</summary>
 public sealed class OptionalFieldTests : IDisposable
 {
     private const string Header = "Order ID,Date,SKU,Quantity,Price,Tax,Shipping,Sales Channel,utm_source,Referrer\n";

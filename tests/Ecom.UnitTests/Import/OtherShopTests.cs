@@ -228,7 +228,7 @@ public sealed class OtherShopTests : IDisposable
         Assert.True(people[1].GetProperty("traits").GetProperty("consents")[0].GetProperty("granted").GetBoolean());
     }
 
-    // Each names something that a list of products or customers has too.
+    // Each has a column that a product or customer list has too.
     [Theory]
     [InlineData("Voucher,Day,SKU,Qty,Price\n1,2026-03-05,BAG,2,5\n")]
     [InlineData("Name,Email,Price,Paid on\nAnn,a@x.example,5,2026-03-05\n")]

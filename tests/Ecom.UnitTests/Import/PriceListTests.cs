@@ -4,7 +4,7 @@ using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>Lists of products that say little of each.</summary>
+/// <summary>Tests product lists with few columns.</summary>
 public sealed class PriceListTests : IDisposable
 {
     private readonly ShopFiles _files = new();
@@ -51,7 +51,7 @@ public sealed class PriceListTests : IDisposable
             _files.Write("b.csv", "SKU,Price\nBAG,23.00\n"),
         ]);
 
-        // What the catalogue knows already keeps its name.
+        // A product that is already in the catalogue keeps its name.
         var known = JsonElement.Parse(Assert.Single(history.Catalogue.ToJson(ShopFiles.Now, _ => false)).Span);
         Assert.False(known.TryGetProperty("name", out _));
         var product = Assert.Single(ShopFiles.Products(history));

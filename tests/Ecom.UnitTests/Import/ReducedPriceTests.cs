@@ -4,7 +4,7 @@ using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>Lists without totals of orders, whose prices may have the discount taken off or not.</summary>
+/// <summary>Tests lists without order totals, whose prices may or may not include the discount.</summary>
 public sealed class ReducedPriceTests : IDisposable
 {
     private const string Assumed = "discounts of 1 order were taken off the prices";

@@ -6,7 +6,7 @@ using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>Small exports in a folder of their own, and what the importer makes of them.</summary>
+/// <summary>Writes small exports to a temporary folder and reads them with the importer.</summary>
 internal sealed class ShopFiles : IDisposable
 {
     public static readonly DateTimeOffset Now = new(2026, 6, 1, 0, 0, 0, TimeSpan.Zero);
@@ -23,7 +23,7 @@ internal sealed class ShopFiles : IDisposable
         return Write(name, [.. encoding.GetPreamble(), .. encoding.GetBytes(text)]);
     }
 
-    /// <summary>A table whose columns stand below each other, since exports are wider than a page.</summary>
+    /// <summary>Transposes a table written with one column per line, since exports are wider than a page.</summary>
     /// <param name="columns">Lines such as <c>Quantity | 1 | 2</c>: a name, then the values of the rows.</param>
     public static string Turned(string columns)
     {
@@ -69,7 +69,7 @@ internal sealed class ShopFiles : IDisposable
                 .Select(product => JsonElement.Parse(product.Span)),
         ];
 
-    /// <summary>What the summary says, with the shop's currency as GBP.</summary>
+    /// <summary>Returns the import summary, with GBP as the shop's currency.</summary>
     public static ImportReport Report(History history) => ImportReport.Of("shop", history, "GBP");
 
     public void Dispose()

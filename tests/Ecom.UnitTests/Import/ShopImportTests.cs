@@ -180,7 +180,7 @@ public sealed class ShopImportTests : IDisposable
         Assert.False(report.IsGood);
     }
 
-    /// <summary>Takes each message id once.</summary>
+    /// <summary>A fake server that accepts each message id once.</summary>
     private sealed class Server : HttpMessageHandler
     {
         private readonly HashSet<string> _known = [];
@@ -188,7 +188,7 @@ public sealed class ShopImportTests : IDisposable
 
         public int FailsAfter { get; set; } = int.MaxValue;
 
-        /// <summary>Events whose answers the import has written down.</summary>
+        /// <summary>Gets or sets the number of events whose results the import has recorded.</summary>
         public int Recorded { get; set; }
 
         public string? Refuses { get; set; }
@@ -214,7 +214,7 @@ public sealed class ShopImportTests : IDisposable
                 }
             }
 
-            // A failure drops the answers that are under way.
+            // A failure drops the responses that are in flight.
             await Eventually.BeTrueAsync(() => Recorded >= Received || cancellation.IsCancellationRequested);
             cancellation.ThrowIfCancellationRequested();
             return new HttpResponseMessage(HttpStatusCode.Unauthorized);

@@ -3,7 +3,7 @@ using Ecom.Import.Tables;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>How a text was stored is found, or asked for; it is never read as nonsense.</summary>
+/// <summary>The encoding of a text is detected or requested from the user. Text is never decoded incorrectly.</summary>
 public sealed class TextEncodingTests
 {
     [Theory]

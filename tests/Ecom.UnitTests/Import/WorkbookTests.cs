@@ -68,7 +68,7 @@ public sealed class WorkbookTests : IDisposable
         Assert.Contains("incomplete or damaged", failure.Message, StringComparison.Ordinal);
     }
 
-    // Cells between bars: a text, a number, "=" and the number of a date, or "f:formula:value".
+    // Cells are separated by bars. Each is a text, a number, "=" with a date serial, or "f:formula:value".
     private string Write(params (string Name, string[] Rows)[] sheets)
     {
         var path = Path.Combine(_files.Folder, $"{Guid.NewGuid():N}.xlsx");

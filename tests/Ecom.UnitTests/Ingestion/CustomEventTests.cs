@@ -4,7 +4,7 @@ using Ecom.Contracts.Customers;
 
 namespace Ecom.UnitTests.Ingestion;
 
-/// <summary>Nothing that a shop says is dropped: what has no message of its own is a custom event.</summary>
+/// <summary>An event without a dedicated message becomes a custom event instead of being dropped.</summary>
 public sealed class CustomEventTests
 {
     private static readonly JsonNode _spec = JsonNode.Parse(Repository.Read("tests/libraries/spec.json"))!;

@@ -111,7 +111,7 @@ public sealed class EnvelopeTests
     [Fact]
     public void A_wrong_clock_is_corrected_by_the_time_of_sending()
     {
-        // The browser is three days ahead; the event lay 40 s before it was sent.
+        // The browser's clock is three days ahead. The event happened 40 s before it was sent.
         var read = Read.Json($$"""
             {{{View}},"userId":"u","originalTimestamp":"2026-03-05T12:00:00Z","sentAt":"2026-03-05T12:00:40Z"}
             """);

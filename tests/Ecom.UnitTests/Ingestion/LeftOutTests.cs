@@ -5,7 +5,9 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.UnitTests.Ingestion;
 
-/// <summary>What only describes an event costs no event when it cannot be read, and is named.</summary>
+/// <summary>
+/// An unreadable descriptive field is ignored and reported, and does not cause the event to be rejected.
+/// </summary>
 public sealed class LeftOutTests
 {
     [Fact]

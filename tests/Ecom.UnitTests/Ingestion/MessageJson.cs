@@ -4,7 +4,7 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.UnitTests.Ingestion;
 
-/// <summary>Looks at an accepted event as the JSON that subscribers receive.</summary>
+/// <summary>Inspects an accepted event as the JSON that subscribers receive.</summary>
 internal static class MessageJson
 {
     public const string Attribution = "source.campaign.name source.campaign.source source.campaign.medium "

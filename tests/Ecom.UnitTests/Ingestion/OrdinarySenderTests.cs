@@ -4,7 +4,7 @@ using Ecom.Contracts.Payments;
 
 namespace Ecom.UnitTests.Ingestion;
 
-/// <summary>What senders in many languages write, and mean all the same.</summary>
+/// <summary>Tests equivalent notations that senders in different programming languages use.</summary>
 public sealed class OrdinarySenderTests
 {
     [Theory]

@@ -5,7 +5,7 @@ using Ecom.ServiceDefaults.Cleaning;
 
 namespace Ecom.UnitTests.Ingestion;
 
-/// <summary>Ids that broken senders make up for everybody who has none.</summary>
+/// <summary>Tests placeholder ids that broken senders use for everybody without an id.</summary>
 public sealed class PlaceholderTests
 {
     [Theory]

@@ -9,7 +9,7 @@ using Ecom.Ingestion.Vocabulary;
 
 namespace Ecom.UnitTests.Ingestion;
 
-/// <summary>Names and values as programs write them that were not made for this platform.</summary>
+/// <summary>Tests names and values from senders that were not written for this platform.</summary>
 public sealed class SenderHabitsTests
 {
     [Theory]

@@ -8,7 +8,7 @@ using Ecom.Ingestion.Vocabulary;
 
 namespace Ecom.UnitTests.Ingestion;
 
-/// <summary>In every format, what is said of a person is kept or named in the verdict.</summary>
+/// <summary>In every format, personal data and consents are stored or reported as ignored in the result.</summary>
 public sealed class SentConsentTests
 {
     [Fact]

@@ -4,7 +4,7 @@ using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.UnitTests.Ingestion;
 
-/// <summary>What is kept of a person, and what the answer says of the rest.</summary>
+/// <summary>Tests which traits are stored, and how the response reports the rest.</summary>
 public sealed class TraitTests
 {
     [Fact]

@@ -42,7 +42,7 @@ public sealed class GroupSpanTests
         return _source.StartActivity("receive", ActivityKind.Consumer, sender)!;
     }
 
-    // The span under which they are written; they gather while a message before them is.
+    // Returns the span in which the messages are written. They accumulate while an earlier message is being written.
     private static async Task<Activity?> WriteTogetherAsync(params Activity[] messages)
     {
         var (running, gathered) = (new TaskCompletionSource(), new TaskCompletionSource());

@@ -45,7 +45,7 @@ public sealed class MessageGroupsTests
         await _firstIsRunning.Task;
         var others = new[] { 2, 3, 4, 5 }.Select(message => groups.WriteAsync(message, default)).ToArray();
 
-        // The first was alone: the second group did not gather, the third does.
+        // The first message was alone, so the second batch did not wait to fill. The third does.
         _firstMayEnd.SetResult();
         await Task.WhenAll([first, .. others[..3]]);
         Assert.False(others[3].IsCompleted);

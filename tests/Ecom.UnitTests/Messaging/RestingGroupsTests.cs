@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Ecom.UnitTests.Messaging;
 
-/// <summary>Messages that can wait gather longer after a slow group.</summary>
+/// <summary>After a slow batch, non-urgent messages are collected for longer.</summary>
 public sealed class RestingGroupsTests
 {
     private static readonly TimeSpan _patience = TimeSpan.FromSeconds(30);

@@ -3,7 +3,7 @@ using Ecom.Profiling.Storage;
 
 namespace Ecom.UnitTests.Profiling;
 
-/// <summary>The database is asked what it can judge exactly, and nothing else.</summary>
+/// <summary>Only conditions that the database can evaluate exactly are translated to SQL.</summary>
 public sealed class ConditionFilterTests
 {
     private static readonly CustomerFields _fields = new(["level"], "interest(\"Mugs\") > 0");

@@ -2,7 +2,7 @@ using Ecom.Profiling.Audiences;
 
 namespace Ecom.UnitTests.Profiling;
 
-/// <summary>Conditions that can never hold are refused, and those that match everybody are reported.</summary>
+/// <summary>Conditions that can never hold are rejected, and those that match everybody are reported.</summary>
 public sealed class ConditionReachTests
 {
     private static readonly CustomerFields _fields = new(["level"], "interest(\"Mugs\") > 0");

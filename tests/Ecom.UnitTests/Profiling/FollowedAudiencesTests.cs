@@ -2,7 +2,7 @@ using Ecom.Profiling.Audiences;
 
 namespace Ecom.UnitTests.Profiling;
 
-/// <summary>Only the days at which an audience may judge otherwise move customers by the clock.</summary>
+/// <summary>Customers are re-evaluated over time only on the days when an audience's result can change.</summary>
 public sealed class FollowedAudiencesTests
 {
     [Theory]

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Ecom.UnitTests.Profiling;
 
-/// <summary>Profiles are answered as they are stored, and read the same as if each were written again.</summary>
+/// <summary>Profiles are returned as stored, and equal a fresh serialization.</summary>
 public sealed class ProfileJsonTests
 {
     private static readonly CustomerProfile _ann = new()
@@ -49,7 +49,7 @@ public sealed class ProfileJsonTests
         Assert.Equal(await AnswerOfAsync(TypedResults.Ok(whole)), await AnswerOfAsync(ProfileJson.Of(whole)));
         Assert.Equal(JsonSerializer.Serialize(whole), JsonSerializer.Serialize(stored!.Read() with
         {
-            // Not a part of the answer.
+            // Not part of the response.
             Purposes = whole.Purposes,
         }));
     }

@@ -31,7 +31,8 @@ public sealed class ServedRulesTests
     [Fact]
     public void Where_baskets_are_silent_customers_speak_and_the_answer_says_so()
     {
-        // Two products are in one basket often, two others rarely, and the last two never: the same customers buy them.
+        // Two products often share a basket, two others rarely, and the last two never, though the same customers buy
+        // them.
         PlacedOrder[] orders =
         [
             .. Enumerable.Range(0, 50).Select(n => Order(null, n, "tea", "cup")),

@@ -9,7 +9,7 @@ namespace Ecom.UnitTests.Recommendation;
 
 public sealed class ListMakerTests
 {
-    // What was bought with item 0 is item 1, with item 2 item 3; item 9 is unknown to the model.
+    // Item 1 was bought with item 0, and item 3 with item 2. Item 9 is unknown to the model.
     private static readonly ItemSimilarity _recommender = ItemNeighbours.Fit(
         Shops.Of(4, [0, 1], [0, 1], [2, 3], [2, 3]), Shops.Ids(4), new ItemNeighboursOptions { Threads = 1 });
 

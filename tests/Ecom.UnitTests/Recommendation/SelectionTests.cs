@@ -73,7 +73,7 @@ public sealed class SelectionTests
     [Fact]
     public void A_list_that_comes_earlier_stays_ahead_whatever_its_deviation()
     {
-        // Two lists of the same inner order: their distance of one is no deviation.
+        // Two lists with the same internal order. Their offset of one does not count as deviation.
         Candidate[] candidates = [Of(3.5f, "Lamps"), Of(3.4f, "Lamps"), Of(2.5f, "Garden"), Of(2.4f, "Toys")];
 
         Assert.Equal([0, 1, 2, 3], Rank(new() { Diversity = 1 }, candidates));
@@ -107,8 +107,8 @@ public sealed class SelectionTests
         Assert.Equal(0.775, counts[2] / 20_000.0, 0.01);
         Assert.All(new[] { 0, 1, 3 }, place => Assert.Equal(0.075, counts[place] / 20_000.0, 0.01));
 
-        // Weighed by the inverse, each product counts once at the first position, and at the second one as often as it
-        // is still there: the best 0.225 times, each other 0.925 times.
+        // Weighted by inverse propensity, each product counts once at the first position, and at the second as often as
+        // it is still available: the best 0.225 times, each other 0.925 times.
         Assert.Equal(1.225, sums[2] / 20_000, 0.05);
         Assert.All(new[] { 0, 1, 3 }, place => Assert.Equal(1.925, sums[place] / 20_000, 0.1));
     }

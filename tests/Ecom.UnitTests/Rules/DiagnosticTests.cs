@@ -4,7 +4,7 @@ using Ecom.Rules.Checking;
 
 namespace Ecom.UnitTests.Rules;
 
-/// <summary>Mistakes of users are reported with their place.</summary>
+/// <summary>Mistakes in a rule are reported with their position.</summary>
 public sealed class DiagnosticTests
 {
     [Theory]

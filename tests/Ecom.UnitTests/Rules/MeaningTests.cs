@@ -3,7 +3,7 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.UnitTests.Rules;
 
-/// <summary>What rules mean, by examples.</summary>
+/// <summary>Specifies the semantics of rules by example.</summary>
 public sealed class MeaningTests
 {
     [Theory]

@@ -4,7 +4,7 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.UnitTests.Rules;
 
-/// <summary>What holds of all rules: tried on thousands of them, made from seeds.</summary>
+/// <summary>Checks properties of all rules on thousands of randomly generated ones.</summary>
 public sealed class PropertyTests
 {
     private const int Rules = 6_000;
@@ -39,7 +39,7 @@ public sealed class PropertyTests
             }
         }
 
-        // Both answers must be common, or the agreement would say little.
+        // Both results must be common, or the agreement would prove little.
         Assert.True(judged > Rules * VectorsOfRule / 2, $"Only {judged} were judged.");
         Assert.InRange((double)held / judged, 0.2, 0.8);
     }

@@ -3,8 +3,7 @@ using Ecom.Rules.Syntax;
 namespace Ecom.UnitTests.Rules;
 
 /// <summary>
-/// Says what a rule means in the plainest way, by boxed values with null for missing; slow, and independent of the
-/// evaluator that it judges.
+/// A simple, slow evaluator that uses boxed values and null for missing. It is independent of the evaluator under test.
 /// </summary>
 internal static class ReferenceEvaluator
 {

@@ -27,7 +27,7 @@ public sealed class DurationBucketTests
             durations.Select(duration => duration.Name).Order());
         Assert.All(durations, duration =>
         {
-            // Buckets count all that lies below them: each value has one of its own if each count appears.
+            // Buckets are cumulative, so each value has its own bucket if every count appears.
             var finite = $"^{duration.Name.Replace('.', '_')}_seconds_bucket.*le=\"[0-9][^\"]*\"}} ([0-9]+)";
             var counts = Regex.Matches(page, finite, RegexOptions.Multiline)
                 .Select(bucket => int.Parse(bucket.Groups[1].Value, CultureInfo.InvariantCulture));

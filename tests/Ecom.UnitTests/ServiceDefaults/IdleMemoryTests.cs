@@ -48,7 +48,7 @@ public sealed class IdleMemoryTests
         blocks.Except(freed).ToList().ForEach(Marshal.FreeHGlobal);
     }
 
-    // The highest bit of a page's entry says that it is in memory.
+    // The highest bit of a page's entry says whether it is resident.
     private static bool IsResident(nint address)
     {
         using var pages = File.OpenHandle("/proc/self/pagemap");

@@ -114,7 +114,7 @@ public sealed class LateSpansTests
         }
     }
 
-    // What is exported under the trace id that the request's log lines would carry.
+    // Returns the spans exported under the trace id that the request's log lines would carry.
     private static async Task<Activity[]> RequestAsync(string path, string slow = "01:00:00")
     {
         ActivityTraceId? logged = null;
@@ -123,7 +123,7 @@ public sealed class LateSpansTests
         using var client = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });
         await Record.ExceptionAsync(() => client.GetStringAsync(app.Urls.First() + path));
 
-        // A request ends after its answer.
+        // A request ends only after its response is sent.
         await app.StopAsync();
         return exported.Of(Assert.NotNull(logged));
 

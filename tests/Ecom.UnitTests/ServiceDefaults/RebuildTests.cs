@@ -3,7 +3,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.UnitTests.ServiceDefaults;
 
-/// <summary>When a rebuild gives way, and what it says of its progress.</summary>
+/// <summary>Tests when a rebuild yields to live traffic, and how it reports progress.</summary>
 public sealed class RebuildTests
 {
     private static readonly Generation _building = new()
@@ -29,7 +29,7 @@ public sealed class RebuildTests
         var clock = new PauseClock();
         var pace = new RebuildPace(clock);
 
-        // Long before: it must not count.
+        // This was long ago, so it must not count.
         pace.NoteLiveWork();
         var (read, noted, most) = (0, 0L, 0L);
         var groups = live.ToAsyncEnumerable().Select(work =>
@@ -89,7 +89,7 @@ public sealed class RebuildTests
         Assert.Equal(said.Contains("about", StringComparison.Ordinal), result.Data.ContainsKey("secondsLeft"));
     }
 
-    /// <summary>Notes each pause and lets it pass at once.</summary>
+    /// <summary>Records each pause and completes it immediately.</summary>
     private sealed class PauseClock : TimeProvider
     {
         public long Milliseconds { get; set; }

@@ -6,11 +6,13 @@ using Microsoft.Extensions.Logging;
 
 namespace Ecom.UnitTests.ServiceDefaults;
 
-/// <summary>A service with nothing but telemetry. That listens to the whole process, so its tests run alone.</summary>
+/// <summary>
+/// A service with only telemetry. Telemetry listens to the entire process, so its tests do not run in parallel.
+/// </summary>
 [CollectionDefinition(nameof(TracedService), DisableParallelization = true)]
 public sealed class TracedService
 {
-    /// <summary>Starts one that samples no new trace.</summary>
+    /// <summary>Starts a service that samples no new traces.</summary>
     internal static async Task<WebApplication> StartAsync(Action<WebApplication>? map = null, string slow = "01:00:00")
     {
         var builder = WebApplication.CreateSlimBuilder();

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.ServiceDefaults;
 
-/// <summary>Signature, schedule, secrets, and where webhooks may lead.</summary>
+/// <summary>Tests webhook signatures, retry schedules, secrets and permitted targets.</summary>
 public sealed class WebhookTests
 {
     [Fact]

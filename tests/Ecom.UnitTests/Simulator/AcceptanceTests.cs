@@ -5,7 +5,7 @@ using Read = Ecom.UnitTests.Ingestion.Read;
 
 namespace Ecom.UnitTests.Simulator;
 
-/// <summary>What the simulator sends is what ingestion reads.</summary>
+/// <summary>Ingestion accepts everything that the simulator sends.</summary>
 public sealed class AcceptanceTests
 {
     [Fact]

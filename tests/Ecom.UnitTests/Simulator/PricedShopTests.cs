@@ -32,7 +32,7 @@ public sealed class PricedShopTests
     {
         var shop = PricedShop.Generate(_busy, _last);
 
-        // The week after a change against the week before it, without promotions.
+        // Compares the week after a change with the week before it, without promotions.
         var (expected, found) = (0.0, 0.0);
         foreach (var one in shop.Products)
         {
@@ -59,7 +59,7 @@ public sealed class PricedShopTests
     {
         var shop = PricedShop.Generate(_busy, _last);
 
-        // The days of a promotion against the same weekdays a week earlier.
+        // Compares the days of a promotion with the same weekdays a week earlier.
         var ratios = shop.Products.SelectMany(one => shop.Promotions
             .Where(promotion => promotion.Category == one.Product.Category)
             .Select(promotion => (

@@ -183,7 +183,7 @@ public sealed class ShopSimulatorTests
             payment.GetProperty("properties").GetProperty("card_fingerprint").GetString();
     }
 
-    // Else a model learns that whoever is abroad, or spends much, is a thief.
+    // Otherwise a model would learn that everybody who is abroad or spends much is a fraudster.
     [Fact]
     public void Honest_customers_travel_send_gifts_abroad_mistype_and_now_and_then_spend_much()
     {

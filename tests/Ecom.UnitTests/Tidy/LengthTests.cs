@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Ecom.UnitTests.Tidy;
 
-/// <summary>What does not fit a screen is not read: method ≤ 70 lines, file ≤ 400, line ≤ 120 characters.</summary>
+/// <summary>Limits methods to 70 lines, files to 400 lines and lines to 120 characters.</summary>
 public sealed class LengthTests
 {
     private const int MethodLines = 70;

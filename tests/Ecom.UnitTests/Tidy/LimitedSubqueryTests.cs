@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Ecom.UnitTests.Tidy;
 
 /// <summary>
-/// A subquery with a limit stands in <c>any(array(…))</c>, which runs once. In <c>in (…)</c> PostgreSQL may run it for
-/// each row of the outer table: with locks that are skipped it then gives other rows each time, more than its limit.
+/// A subquery with a limit must be inside <c>any(array(…))</c>, which runs once. Inside <c>in (…)</c>, PostgreSQL may
+/// run it for each outer row, and with skipped locks it then returns different rows each time, exceeding its limit.
 /// </summary>
 public sealed partial class LimitedSubqueryTests
 {
@@ -37,7 +37,7 @@ public sealed partial class LimitedSubqueryTests
         from Match match in Limited().Matches(text)
         select $"{file}:{text.AsSpan(0, match.Index).Count('\n') + 1}: write = any(array(select … limit …)).";
 
-    // Up to the parenthesis that closes the subquery; those inside are balanced.
+    // Matches up to the parenthesis that closes the subquery, with balanced parentheses inside.
     [GeneratedRegex(@"\bin \(\s*(select|with)\b(?:[^()]|(?<open>\()|(?<-open>\)))*?\blimit\b(?(open)(?!))")]
     private static partial Regex Limited();
 }

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.UnitTests.Tidy;
 
-/// <summary>A link that leads nowhere costs a reader's trust.</summary>
+/// <summary>Checks the documentation for broken relative links.</summary>
 public sealed partial class LinkTests
 {
     [Fact]

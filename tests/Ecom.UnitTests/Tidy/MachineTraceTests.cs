@@ -14,7 +14,7 @@ public sealed partial class MachineTraceTests
     [Fact]
     public void No_file_names_a_path_of_a_machine_or_a_package_registry() => Guard.Holds(Violations(Repository.Root));
 
-    // Put together here, so that this file does not name what it forbids.
+    // Assembled here, so that this file does not contain what it forbids.
     [Theory]
     [InlineData("docs/x.md", "see /wor", "k/main/docs")]
     [InlineData("services/fraud/X.cs", "// /hom", "e/jane/src/ecom")]

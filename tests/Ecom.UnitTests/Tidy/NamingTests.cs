@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Ecom.UnitTests.Tidy;
 
-/// <summary>A name that says "miscellaneous" hides what a type is for.</summary>
+/// <summary>Vague names that mean "miscellaneous" hide what a type is for.</summary>
 public sealed partial class NamingTests
 {
     [Fact]

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 
 namespace Ecom.UnitTests.Tidy;
 
-/// <summary>Open work belongs to an issue; a note in the code is forgotten.</summary>
+/// <summary>Open work must reference an issue, because a note in the code alone is forgotten.</summary>
 public sealed partial class OpenWorkTests
 {
     [Fact]

@@ -1,6 +1,6 @@
 namespace Ecom.UnitTests.Tidy;
 
-/// <summary>Whoever knows one service finds the way in all of them.</summary>
+/// <summary>All services have the same basic structure.</summary>
 public sealed class ServiceSkeletonTests
 {
     private const int ProgramLines = 25;
@@ -39,7 +39,7 @@ public sealed class ServiceSkeletonTests
         .With("services/planted/Telemetry.cs", "static class Telemetry;\n")
         .With("services/planted/README.md", "# Planted\n");
 
-    // A service is there once it has its composition; before that it is an empty host.
+    // A folder counts as a service once it has a composition. Before that it is an empty host.
     private static IEnumerable<string> Violations(string root) =>
         Directory.GetDirectories(Path.Combine(root, "services"))
             .Where(folder => File.Exists(Path.Combine(folder, "Composition.cs")))

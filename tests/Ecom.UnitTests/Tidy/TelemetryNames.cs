@@ -6,10 +6,10 @@ namespace Ecom.UnitTests.Tidy;
 /// <summary>A name that operators see.</summary>
 /// <param name="Section">Heading of docs/reference/telemetry.md that lists it.</param>
 /// <param name="Name">The name; a part known only at run time is written <c>{}</c>.</param>
-/// <param name="At">Where the code makes it.</param>
+/// <param name="At">The location in the code that creates it.</param>
 internal sealed record TelemetryName(string Section, string Name, string At);
 
-/// <summary>Finds the sources, spans and metrics that the code makes.</summary>
+/// <summary>Finds the sources, spans and metrics that the code creates.</summary>
 internal static class TelemetryNames
 {
     public const string Sources = "Sources";
@@ -81,7 +81,7 @@ internal static class TelemetryNames
         _ => null,
     };
 
-    // What is no literal, no constant and no interpolated text (a parameter) is named where it is passed in.
+    // A name that is not a literal, constant or interpolated string is a parameter, and is found where it is passed in.
     private static IEnumerable<string> Values(ExpressionSyntax name, ILookup<string, string> constants) => name switch
     {
         LiteralExpressionSyntax literal when literal.Token.Value is string text => [text],

@@ -6,7 +6,7 @@ using Ecom.Testing;
 
 namespace Ecom.UnitTests.Training;
 
-/// <summary>Whoever bought a product and rated it as bad speaks neither for it nor for others.</summary>
+/// <summary>A purchase with a bad rating counts neither for the product nor for related ones.</summary>
 public sealed class DislikeTests
 {
     [Theory]

@@ -22,7 +22,7 @@ public sealed class EventWeightTests
     [Fact]
     public async Task What_was_only_looked_at_is_still_recommended_and_only_purchases_are_predicted()
     {
-        // Everybody looks at the one product, then buys it; nobody buys anything else twice.
+        // Everybody views the same product and then buys it. Nobody buys anything else twice.
         var lines = Enumerable.Range(0, 60).SelectMany(customer => new[]
         {
             Line(customer, $"p{customer % 5}", "ProductBought", 5, 0), Line(customer, "late", "ProductViewed", 1, 1),

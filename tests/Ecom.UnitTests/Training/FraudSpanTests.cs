@@ -27,7 +27,7 @@ public sealed class FraudSpanTests
         Assert.Equal((25, 25), (result.Metrics["frauds"], result.Metrics["testDays"]));
     }
 
-    // 31 days to measure on would leave 49 frauds to fit and to calibrate on.
+    // A test span of 31 days would leave 49 frauds for fitting and calibration.
     [Fact]
     public async Task A_span_stays_if_too_little_would_be_left()
     {
@@ -38,7 +38,7 @@ public sealed class FraudSpanTests
         Assert.Contains("More days would leave too few to learn from", error.Message, StringComparison.Ordinal);
     }
 
-    // 35 frauds are known when the test begins: 20 days to calibrate on would leave 15 to fit on.
+    // 35 frauds are known when the test begins. 20 days of calibration would leave 15 for fitting.
     [Fact]
     public async Task The_days_of_calibration_stay_if_too_little_would_be_left()
     {
@@ -49,7 +49,7 @@ public sealed class FraudSpanTests
         Assert.Contains("More days would leave too few to learn from", error.Message, StringComparison.Ordinal);
     }
 
-    // 90 frauds have mature labels; 15 are known before a test of 65 days.
+    // 90 frauds have mature labels, and 15 are known before a test span of 65 days.
     [Theory]
     [InlineData(95, 14, true)]
     [InlineData(20, 65, false)]
@@ -91,7 +91,7 @@ public sealed class FraudSpanTests
         Assert.True(verdict.Passed, verdict.Reason);
     }
 
-    // Only times and labels are the simulator's.
+    // Only the times and labels come from the simulator.
     private static DataSource DemoShop(DateTimeOffset end)
     {
         var random = new Random(1);
@@ -108,7 +108,7 @@ public sealed class FraudSpanTests
         return PlantedFraud.Source(payments.Values);
     }
 
-    // Days of ten payments; the one at noon is fraud, and known as such an hour later.
+    // Ten payments a day. The one at noon is fraud, and is labelled an hour later.
     private static DataSource OneFraudPerDay(int days = 100) =>
         PlantedFraud.Source(Enumerable.Range(0, 10 * days).Select(at =>
         {

@@ -11,7 +11,7 @@ public sealed class FraudTrainerTests
 {
     private static readonly object _quick = new { trees = 40, leaves = 8 };
 
-    // 90 days less the maturity of labels and 14 days to measure on.
+    // 90 days minus the label maturity and a test span of 14 days.
     private static readonly DateTimeOffset _cut = PlantedFraud.DayAt(66);
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class FraudTrainerTests
     public async Task Same_payments_and_seed_give_the_same_bytes_in_whatever_order_and_with_however_many_threads()
     {
         var payments = PlantedFraud.Payments();
-        // Two payments of one instant, which only their numbers tell apart.
+        // Two payments at the same instant that differ only in their values.
         payments.Add(PlantedFraud.Payment(PlantedFraud.DayAt(5), 0.3, 0.3, card: 1));
         payments.Add(PlantedFraud.Payment(PlantedFraud.DayAt(5), 0.3, 0.4, card: 1));
         var (first, bytes) = await TrainingOf.RunAsync("fraud-trees", PlantedFraud.Source(payments), _quick);
@@ -71,7 +71,8 @@ public sealed class FraudTrainerTests
     {
         var before = await MeasureAsync(_ => { });
 
-        // Everything that may come late to payments before it: frauds, pardons, what the shop had refused.
+        // Adds everything that can arrive late for earlier payments: fraud labels, retractions and labels of blocked
+        // payments.
         var after = await MeasureAsync(payments =>
         {
             LabelOldest(payments, _cut.AddDays(1));
@@ -79,7 +80,7 @@ public sealed class FraudTrainerTests
         });
         Assert.Equal(before, after);
 
-        // The negative control: the same before it.
+        // As a negative control, the same changes before the split do affect it.
         Assert.NotEqual(before, await MeasureAsync(payments => LabelOldest(payments, _cut.AddDays(-1))));
         Assert.NotEqual(before, await MeasureAsync(payments =>
             payments.AddRange(ManyRefused(labelledAt: _cut.AddDays(-1)))));
@@ -183,7 +184,7 @@ public sealed class FraudTrainerTests
 
     private static DataSource Planted() => PlantedFraud.Source(PlantedFraud.Payments());
 
-    // Those of twenty days; every other one as fraud.
+    // Labels the payments of the first twenty days, every second one as fraud.
     private static void LabelOldest(List<JsonObject> payments, DateTimeOffset knownAt)
     {
         for (var at = 0; at < 20 * 40; at++)

@@ -6,8 +6,9 @@ using Ecom.Training.Data;
 namespace Ecom.UnitTests.Training;
 
 /// <summary>
-/// 90 days of payments of which those with both numbers high, or both low, are mostly fraud: no line parts them, and
-/// the rules see half of them. Labels take two to eight days; ten days without one make a payment genuine.
+/// Generates 90 days of payments, mostly fraudulent when both features are high or both are low. No linear model
+/// separates them, and the rules detect half. Labels take two to eight days, and a payment without one is genuine after
+/// ten.
 /// </summary>
 internal static class PlantedFraud
 {
@@ -24,7 +25,7 @@ internal static class PlantedFraud
         ["labelMaturityDays"] = MaturityDays,
     };
 
-    /// <summary>The payments, one a line, oldest first; each call makes them again.</summary>
+    /// <summary>Creates the payments, one per line, oldest first.</summary>
     public static List<JsonObject> Payments()
     {
         var random = new Random(7);
@@ -52,7 +53,7 @@ internal static class PlantedFraud
         ["labels"] = new JsonArray(),
     };
 
-    /// <summary>The same payment with a label more.</summary>
+    /// <summary>Returns the payment with an additional label.</summary>
     public static JsonObject Labelled(JsonObject payment, DateTimeOffset at, bool fraud)
     {
         payment["labels"]!.AsArray().Add(new JsonObject { ["at"] = at, ["fraud"] = fraud });

@@ -5,7 +5,7 @@ using Ecom.Training.Trainers;
 
 namespace Ecom.UnitTests.Training;
 
-/// <summary>A shop whose customers come by some weeks before they order.</summary>
+/// <summary>Uses a shop whose customers visit a few weeks before they order.</summary>
 public sealed class PurchasesTrainerTests
 {
     private static readonly DateTimeOffset _end = new(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);

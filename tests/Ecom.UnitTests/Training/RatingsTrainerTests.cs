@@ -22,7 +22,7 @@ public sealed class RatingsTrainerTests
         Assert.Equal(0, mean["r2"], 1e-9);
         Assert.Equal(1 - Math.Pow(own["rmse"] / mean["rmse"], 2), own["r2"], 1e-6);
 
-        // Somebody who was not there: of even products the one taste is fond, of odd ones the other.
+        // A new user. One taste likes the even products, and the other the odd ones.
         var model = RatingModel.Read(new MemoryStream(artefact));
         (string, float)[] even = [("p0", 5), ("p1", 1), ("p2", 5), ("p3", 1), ("p4", 5), ("p5", 1)];
         Assert.True(model.Predict(even, "p10") > 1 + model.Predict(even, "p11"));

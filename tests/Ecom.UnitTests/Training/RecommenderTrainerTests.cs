@@ -97,7 +97,7 @@ public sealed class RecommenderTrainerTests
     [Fact]
     public async Task A_champion_blend_is_fitted_from_what_it_settled_on_and_not_searched_for_again()
     {
-        // No search of these data would end at one member alone.
+        // No search on this data would select a single member.
         var settled = new SettledRecipe
         {
             Blend = new TunedBlend

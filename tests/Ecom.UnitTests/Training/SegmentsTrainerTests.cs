@@ -85,7 +85,7 @@ public sealed class SegmentsTrainerTests
     private static DataSource Store(IEnumerable<string> lines) =>
         StubDataSource.With(PlantedTastes.ToBody(lines));
 
-    // Three kinds that one value alone cannot tell apart: the first two spend alike, the last two are as recent.
+    // Three kinds that no single value separates: the first two spend the same, and the last two are equally recent.
     private static IEnumerable<string> Orders(int refunded = 0)
     {
         for (var customer = 0; customer < 90; customer++)

@@ -3,7 +3,7 @@ using Ecom.Training.Data;
 
 namespace Ecom.UnitTests.Training;
 
-/// <summary>A service that answers a feed from memory.</summary>
+/// <summary>A stub service that serves a feed from memory.</summary>
 internal sealed class StubDataSource(HttpStatusCode status, params byte[] body) : HttpMessageHandler
 {
     private (string Path, byte[] Body)? _other;
@@ -11,7 +11,7 @@ internal sealed class StubDataSource(HttpStatusCode status, params byte[] body) 
     public static DataSource With(byte[] body, DataFeed? feed = null) =>
         ToSource(new StubDataSource(HttpStatusCode.OK, body), feed);
 
-    /// <summary>Answers one path otherwise.</summary>
+    /// <summary>Serves a different body for one path.</summary>
     public static DataSource With(byte[] body, string path, byte[] other) =>
         ToSource(new StubDataSource(HttpStatusCode.OK, body) { _other = (path, other) }, DataFeed.Orders);
 

@@ -1,19 +1,23 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>What is tried of several kinds of behaviour, and which views of them become members of a blend.</summary>
+/// <summary>The search spaces and blend variants for data with several kinds of behaviour.</summary>
 internal static class BehaviourSpaces
 {
     private const int Start = 5;
     private static readonly double[] _values = [0, 0.01, 0.03, 0.1, 0.2, 0.4, 0.7, 1, 1.5, 2.5];
 
-    /// <summary>The weights of all kinds but the first, judged by the random walk, which has no starting point of its
-    /// own to be lucky with.</summary>
+    /// <summary>
+    /// The weights of all kinds but the first. They are evaluated with the random walk, which has no random
+    /// initialisation.
+    /// </summary>
     public static SearchSpace Weights(IReadOnlyList<string> kinds) => new(
         RandomWalk.KindName,
         [.. kinds.Skip(1).Select(kind => new SearchParameter(Recipe.WeightOf(kind), _values, Start))]);
 
-    /// <summary>A method's space with the weights, from where they were found, and with kinds added up or kept
-    /// apart.</summary>
+    /// <summary>
+    /// Extends a method's space with the behaviour weights, starting from the tuned ones, and with summed or separate
+    /// kinds.
+    /// </summary>
     public static SearchSpace Widen(SearchSpace space, IReadOnlyList<string> kinds, Recipe weights)
     {
         var own = kinds.Skip(1).Select(kind => new SearchParameter(
@@ -24,8 +28,10 @@ internal static class BehaviourSpaces
         return space with { Parameters = [new(Recipe.Apart, apart, 0), .. own, .. space.Parameters] };
     }
 
-    /// <summary>A tuned method's other views: purchases alone, all kinds added up, each apart, and fitted on purchases
-    /// while all kinds of a history are read.</summary>
+    /// <summary>
+    /// Returns variants of a tuned method: purchases only, all kinds summed, all kinds separate, and trained on
+    /// purchases but served with all kinds.
+    /// </summary>
     public static IEnumerable<Recipe> Views(Recipe tuned, IReadOnlyList<string> kinds, Recipe weights)
     {
         var others = kinds.Skip(1).ToArray();

@@ -2,20 +2,19 @@ namespace Ecom.Algorithms.Recommendation.Tuning;
 
 /// <summary>Learns the weights of a blend on held-out users.</summary>
 /// <remarks>
-/// Candidates of a user are the best 40 to 100 of each member, 1,000 in all where members are many, with every member's
-/// standardised score. Weights climb one after the other, with steps that shrink, on the mean NDCG@20 of the
-/// candidates' order; a member that does not help ends at 0. Deterministic. Memory: users × 1,000 × members × 4 bytes
-/// for up to 25 members.
+/// A user's candidates are each member's top 40 to 100 items, about 1,000 in total for many members, with every
+/// member's standardised score. The weights are found by coordinate ascent with shrinking steps on mean NDCG@20; a
+/// member that does not help ends at 0. Deterministic. Memory: users × 1,000 × members × 4 bytes for up to 25 members.
 /// </remarks>
 internal sealed class BlendWeights
 {
-    /// <summary>How many of a member's best items of a user are candidates at most.</summary>
+    /// <summary>The maximum number of candidates per member and user.</summary>
     public const int CandidatesOfMember = 100;
     private const int LeastCandidatesOfMember = 40;
     private const int CandidatesInAll = 1_000;
     private const double LeastGain = 1e-6;
 
-    // Steps up and down may leave the last bit of a weight that is none.
+    // Steps up and down can leave a rounding residue in a weight that should be 0.
     private const float LeastWeight = 1e-3f;
 
     private readonly int _members;
@@ -42,7 +41,7 @@ internal sealed class BlendWeights
         var users = new UserCandidates[heldOut.Users.Count];
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = cancellation };
 
-        // Scores of large catalogues are megabytes: each thread keeps its own, or the collector lags behind by far.
+        // Score buffers can be megabytes, so each thread reuses its own to limit garbage.
         float[][] Buffers() => [.. members.Select(_ => new float[BatchSize * members[0].ItemIds.Count])];
         Parallel.For(0, (users.Length + BatchSize - 1) / BatchSize, parallel, Buffers, (batch, _, buffers) =>
         {
@@ -53,7 +52,7 @@ internal sealed class BlendWeights
         return new BlendWeights(members.Count, users, threads);
     }
 
-    /// <summary>Climbs from a start.</summary>
+    /// <summary>Optimises the weights from a starting point.</summary>
     /// <returns>The weights and the NDCG@20 that they reach.</returns>
     public (float[] Weights, double Ndcg) Learn(float[] start, CancellationToken cancellation)
     {

@@ -1,12 +1,12 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>Chooses the members of a blend from methods that were tuned singly, and weighs them.</summary>
+/// <summary>Selects a blend's members from individually tuned methods and learns their weights.</summary>
 internal static class Blending
 {
-    // Share of the largest weight that content gets at least, where items have attributes.
+    // The minimum weight of the content model, relative to the largest weight, if items have attributes.
     private const float LeastContent = 0.1f;
 
-    /// <summary>Fits the members and learns their weights; those that end at none are left out.</summary>
+    /// <summary>Fits the members and learns their weights. Members with weight 0 are dropped.</summary>
     public static TunedBlend Of(
         TrainingSet known,
         HeldOut heldOut,
@@ -24,8 +24,8 @@ internal static class Blending
         var start = new float[members.Length];
         start[0] = 1;
         var (weights, ndcg) = candidates.Learn(start, cancellation);
-        // Validation holds few new items and content costs a little on all others. Without it a new item would never
-        // be seen, so never be taken up.
+        // Validation has few new items, so it undervalues the content model. Without that model, new items would never
+        // be shown and never get interactions.
         foreach (var (member, _) in recipes.Index().Where(pair => pair.Item.Kind == ContentSimilarity.KindName))
         {
             weights[member] = Math.Max(weights[member], LeastContent * weights.Max(weight => Math.Abs(weight)));

@@ -1,20 +1,20 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>Learns what an event of each kind says compared with one of the kind to predict.</summary>
+/// <summary>Learns the weight of each kind of event relative to the target kind.</summary>
 /// <remarks>
-/// Weights climb one kind after the other over a fixed list of values, until a round brings nothing or the tries are
-/// used up. Deterministic where the judge is. Cost: kinds × 10 calls of the judge a round.
+/// Uses coordinate ascent over a fixed list of values, until a round brings no improvement or the evaluations are used
+/// up. Deterministic if the objective is. Cost: kinds × 10 evaluations per round.
 /// </remarks>
 public static class EventWeights
 {
     private static readonly double[] _values = [0, 0.01, 0.03, 0.1, 0.2, 0.4, 0.7, 1, 1.5, 2.5];
 
-    /// <summary>Learns.</summary>
+    /// <summary>Learns the weights.</summary>
     /// <param name="start">Weight of each kind to begin with.</param>
     /// <param name="target">The kind that is predicted: its weight stays as it is.</param>
-    /// <param name="judge">How good weights are; more is better.</param>
-    /// <param name="mostTries">Calls of the judge at most, at least 1.</param>
-    /// <returns>The best weights with what the judge said of them.</returns>
+    /// <param name="judge">The objective; higher is better.</param>
+    /// <param name="mostTries">The maximum number of evaluations, at least 1.</param>
+    /// <returns>The best weights and their objective value.</returns>
     public static (IReadOnlyDictionary<string, double> Weights, double Value) Learn(
         IReadOnlyDictionary<string, double> start,
         string target,

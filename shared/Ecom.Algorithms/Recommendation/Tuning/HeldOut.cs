@@ -2,21 +2,22 @@ using Ecom.Algorithms.Evaluation;
 
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>Users on whom settings are judged: what is known of them, and what they took up afterwards.</summary>
+/// <summary>A sample of validation users, with their histories and held-out items.</summary>
 public sealed class HeldOut
 {
-    /// <summary>Places of a list that count while tuning.</summary>
+    /// <summary>The rank cutoff used for tuning.</summary>
     public const int Places = 20;
 
     private HistorySet _histories;
     private readonly Interactions _known;
     private readonly Interactions _wanted;
 
-    /// <summary>Draws users.</summary>
-    /// <param name="known">What models are fitted on.</param>
-    /// <param name="wanted">What followed.</param>
-    /// <param name="excluded">Items that are never recommended to each user; null for all that is known in the
-    /// kind of behaviour that is predicted.</param>
+    /// <summary>Samples the users.</summary>
+    /// <param name="known">The training data.</param>
+    /// <param name="wanted">The held-out interactions.</param>
+    /// <param name="excluded">
+    /// The items never recommended to each user; null for their training items in the target behaviour.
+    /// </param>
     /// <param name="mostUsers">Maximum number of users to draw.</param>
     /// <param name="seed">Seed of the draw.</param>
     public HeldOut(TrainingSet known, Interactions wanted, Interactions? excluded, int mostUsers, int seed)
@@ -42,7 +43,7 @@ public sealed class HeldOut
 
     internal ReadOnlySpan<int> WantedOf(int user) => _wanted.ItemsOf(user);
 
-    /// <summary>The same users, whose histories fade.</summary>
+    /// <summary>Returns a copy whose histories decay with the given recency.</summary>
     internal HeldOut Fading(float recency)
     {
         var other = (HeldOut)MemberwiseClone();
@@ -51,7 +52,7 @@ public sealed class HeldOut
         return other;
     }
 
-    /// <summary>What is known of the users.</summary>
+    /// <summary>The users' histories.</summary>
     internal HistorySet Histories => _histories;
 
     /// <summary>Mean NDCG@20 of a model over the users.</summary>

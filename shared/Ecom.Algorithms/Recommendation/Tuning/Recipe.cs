@@ -2,29 +2,30 @@ using System.Globalization;
 
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>A method with its parameters: what is fitted again on newer data.</summary>
+/// <summary>A method and its hyperparameters, which can be refitted on newer data.</summary>
 /// <param name="Kind">The method.</param>
 /// <param name="Parameters">Its parameters by name; those that are missing have the method's default.</param>
 public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Parameters)
 {
-    /// <summary>Whether kinds of behaviour are kept apart: 0 or 1.</summary>
+    /// <summary>The parameter that keeps kinds of behaviour separate: 0 or 1.</summary>
     internal const string Apart = "apart";
 
     /// <summary>
-    /// What one event of a kind counts when fitting, and in a history unless that has its own weights.
+    /// Returns the parameter name for a kind's training weight, which is also its default weight in a history.
     /// </summary>
     internal static string WeightOf(string kind) => "weight:" + kind;
 
-    /// <summary>What one event of a kind counts in a history.</summary>
+    /// <summary>Returns the parameter name for a kind's weight in a history.</summary>
     internal static string ReadingOf(string kind) => "reading:" + kind;
 
     /// <summary>Fits the method.</summary>
-    /// <param name="data">What it may know.</param>
-    /// <param name="threads">Threads; they never change the result.</param>
-    /// <param name="seed">Seed of whatever is random.</param>
+    /// <param name="data">The training data.</param>
+    /// <param name="threads">The number of threads. It does not affect the result.</param>
+    /// <param name="seed">The random seed.</param>
     /// <param name="cancellation">Stops the fit.</param>
-    /// <exception cref="ArgumentException">No method has that name, or it is content and nothing is known of the
-    /// items.</exception>
+    /// <exception cref="ArgumentException">
+    /// The method is unknown, or it is content-based and the items have no attributes.
+    /// </exception>
     public IRecommender Fit(TrainingSet data, int threads, int seed, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(data);
@@ -33,7 +34,7 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
             return FitOne(data, threads, seed, cancellation);
         }
 
-        // The kind that is predicted counts 1. Views count as much where nothing else is said.
+        // The target kind has weight 1, which is also the default for the others.
         float[] weights = [1, .. data.Kinds.Skip(1).Select(kind => (float)Value(WeightOf(kind), 1))];
         var isApart = Value(Apart, 0) > 0 && weights.Count(weight => weight > 0) > 1;
         var inner = FitOne(data.Weighed(weights, isApart), threads, seed, cancellation);
@@ -43,7 +44,7 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
             [1, .. data.Kinds.Skip(1).Select((kind, at) => (float)Value(ReadingOf(kind), weights[at + 1]))]);
     }
 
-    /// <summary>Fits several: filters of the graph with the same directions share them.</summary>
+    /// <summary>Fits several methods. Spectral filters of the same rank share their decomposition.</summary>
     internal static IRecommender[] FitAll(
         IReadOnlyList<Recipe> recipes, TrainingSet data, int threads, int seed, CancellationToken cancellation)
     {
@@ -88,13 +89,13 @@ public sealed record Recipe(string Kind, IReadOnlyDictionary<string, double> Par
         };
     }
 
-    /// <summary>Name and parameters, for people.</summary>
+    /// <summary>Returns the name and parameters for display.</summary>
     public override string ToString() => Parameters.Count == 0
         ? Kind
         : $"{Kind} ({string.Join(", ", Parameters.OrderBy(pair => pair.Key, StringComparer.Ordinal)
             .Select(pair => $"{pair.Key} {pair.Value.ToString("G6", CultureInfo.InvariantCulture)}"))})";
 
-    /// <summary>The same recipe with another value of one parameter.</summary>
+    /// <summary>Returns a copy with one parameter changed.</summary>
     public Recipe With(string name, double value) =>
         this with { Parameters = new Dictionary<string, double>(Parameters) { [name] = value } };
 

@@ -1,14 +1,14 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>What recipes take, predicted before anything is fitted.</summary>
+/// <summary>Estimates the cost of a method before it is fitted.</summary>
 /// <remarks>
-/// The terms are those of the methods' documentation; their constants are nanoseconds of a core of the reference
-/// machine, fitted to processor time on MovieLens 1M, Amazon Beauty and Gowalla, where a fit took between half and
-/// twice of what is predicted. Memory is counted from the arrays. Deterministic: budgets of work rest on it.
+/// The formulas follow each method's documented complexity. Their constants are nanoseconds on a reference core, fitted
+/// to CPU time on MovieLens 1M, Amazon Beauty and Gowalla, where fits took between half and twice the estimate. Memory
+/// is computed from array sizes. Deterministic, because search budgets are based on it.
 /// </remarks>
 public static class RecipeCosts
 {
-    /// <summary>One fit.</summary>
+    /// <summary>Estimates the cost of one fit.</summary>
     /// <param name="recipe">Method and parameters.</param>
     /// <param name="shape">The data.</param>
     /// <exception cref="ArgumentException">No method has that name.</exception>
@@ -51,14 +51,14 @@ public static class RecipeCosts
         }
     }
 
-    /// <summary>Scores of some users.</summary>
+    /// <summary>Estimates the cost of scoring a number of users.</summary>
     /// <param name="recipe">Method and parameters.</param>
     /// <param name="shape">The data.</param>
-    /// <param name="users">How many users.</param>
+    /// <param name="users">The number of users.</param>
     internal static TrainingCost OfScores(Recipe recipe, DataShape shape, int users)
     {
         var items = (double)shape.Items;
-        // The length of a history, as often as it is met in one.
+        // The size-biased mean history length.
         var history = shape.PairsByUser / Math.Max(1, shape.Entries);
         var factors = Padded(recipe.Value("factors", 64));
         var own = recipe.Kind switch

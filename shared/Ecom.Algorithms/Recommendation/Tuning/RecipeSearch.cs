@@ -1,17 +1,17 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>A recipe with what it reached on held-out users.</summary>
-/// <param name="Recipe">The recipe.</param>
+/// <summary>A tuned configuration and its result on held-out users.</summary>
+/// <param name="Recipe">The configuration.</param>
 /// <param name="Ndcg">Mean NDCG@20.</param>
 /// <param name="Tried">Settings that were tried for it.</param>
-/// <param name="Work">What they take by <see cref="RecipeCosts"/>, as time of a core of the reference machine.</param>
+/// <param name="Work">Their cost according to <see cref="RecipeCosts"/>, as time on one reference core.</param>
 public sealed record TunedRecipe(Recipe Recipe, double Ndcg, int Tried, TimeSpan Work);
 
-/// <summary>Finds the parameters of one method by climbing along one parameter after the other.</summary>
+/// <summary>Tunes one method's hyperparameters by coordinate ascent.</summary>
 /// <remarks>
-/// Values of a parameter are an ordered list. From the default, neighbours are tried while they win; rounds go on until
-/// none does or the next would take more work than is left. Nothing is tried twice. Work is what is predicted of a fit,
-/// not what it took: the search ends at the same place on any machine, unless the brake stops it.
+/// Each parameter has an ordered list of values. Starting from the default, adjacent values are tried while they
+/// improve the result, until none does or the budget is exhausted. Results are cached. The budget uses estimated rather
+/// than measured cost, so the search is the same on any machine unless the caller stops it.
 /// </remarks>
 internal sealed class RecipeSearch(
     TrainingSet data,
@@ -24,9 +24,10 @@ internal sealed class RecipeSearch(
     private readonly Dictionary<string, double> _known = [];
     private double _work;
 
-    /// <param name="space">What is tried.</param>
-    /// <param name="budget">Operations, see <see cref="TrainingCost"/>; the first setting is tried whatever it
-    /// takes.</param>
+    /// <param name="space">The search space.</param>
+    /// <param name="budget">
+    /// The budget in operations; see <see cref="TrainingCost"/>. The first setting is always tried.
+    /// </param>
     public TunedRecipe Tune(SearchSpace space, double budget)
     {
         var places = space.Parameters.Select(parameter => parameter.Start).ToArray();
@@ -51,15 +52,15 @@ internal sealed class RecipeSearch(
             space.Recipe(places), best, _known.Count, new TrainingCost(_work, 0).ReferenceTime);
     }
 
-    /// <summary>About what a search to its end takes: a climb tries each value of each parameter once or so.</summary>
-    /// <param name="space">What is tried.</param>
+    /// <summary>Estimates the cost of a full search, which tries each value of each parameter about once.</summary>
+    /// <param name="space">The search space.</param>
     /// <param name="shape">The data.</param>
-    /// <param name="mostUsers">Held-out users on whom settings are judged.</param>
+    /// <param name="mostUsers">The maximum number of validation users.</param>
     public static double WorkOf(SearchSpace space, DataShape shape, int mostUsers) => space.Parameters.Sum(
         parameter => parameter.Values.Sum(value => WorkOf(
             space.Start.With(parameter.Name, value), shape, Math.Min(mostUsers, shape.Users))));
 
-    // The better value, with the place moved; null and the place as it was when it is not better.
+    // Moves one parameter and returns the improved value, or restores the parameter and returns null.
     private double? TryStep(
         SearchSpace space, int[] places, int parameter, int step, double best, double budget)
     {
@@ -95,7 +96,7 @@ internal sealed class RecipeSearch(
         return value;
     }
 
-    // What is known already takes no work.
+    // Cached results cost nothing.
     private double WorkOf(Recipe recipe) => _known.ContainsKey(recipe.ToString())
         ? 0
         : WorkOf(recipe, shape, heldOut.Users.Count);
@@ -107,13 +108,13 @@ internal sealed class RecipeSearch(
 /// <summary>The values that a parameter may take, and where the search begins.</summary>
 internal sealed record SearchParameter(string Name, IReadOnlyList<double> Values, int Start);
 
-/// <summary>What is tried for one method.</summary>
+/// <summary>The hyperparameter search space of one method.</summary>
 internal sealed record SearchSpace(string Kind, IReadOnlyList<SearchParameter> Parameters)
 {
-    /// <summary>The recipe that the search begins with.</summary>
+    /// <summary>The initial configuration.</summary>
     public Recipe Start => Recipe([.. Parameters.Select(parameter => parameter.Start)]);
 
-    /// <summary>The recipe at some places of the parameters' values.</summary>
+    /// <summary>Returns the configuration at the given index of each parameter's values.</summary>
     public Recipe Recipe(IReadOnlyList<int> places) => new(
         Kind,
         Parameters.Index().ToDictionary(

@@ -2,22 +2,22 @@ namespace Ecom.Algorithms.Recommendation.Tuning;
 
 /// <summary>The default pipeline: tunes every method that fits, then blends them, on held-out data.</summary>
 /// <remarks>
-/// Each method is tuned by itself within its share of the work. The best settings of all, further seeds of matrix
-/// factorisation and a second order of the graph filter become members of a blend, whose weights are learnt; members
-/// that end at no weight are left out. The test part of a data set is never seen here.
+/// Each method is tuned separately within its share of the budget. The best configurations, additional seeds of matrix
+/// factorisation and higher orders of the graph filter become members of a blend. Its weights are learned, and members
+/// with weight 0 are dropped. Test data is never used here.
 /// </remarks>
 public static class RecommenderTuning
 {
     private static readonly float[] _recencies = [0.95f, 0.9f, 0.8f, 0.7f, 0.6f, 0.5f, 0.4f, 0.3f];
 
-    /// <summary>Searches.</summary>
-    /// <param name="known">What models may know.</param>
-    /// <param name="wanted">What followed: same users and items.</param>
+    /// <summary>Runs the search and returns the tuned blend.</summary>
+    /// <param name="known">The training data.</param>
+    /// <param name="wanted">The held-out interactions, with the same users and items.</param>
     /// <param name="excluded">Items that are never recommended to each user; null for all that are known.</param>
     /// <param name="options">Settings.</param>
-    /// <param name="progress">Called with what is done; may be null.</param>
+    /// <param name="progress">Receives progress messages; may be null.</param>
     /// <param name="cancellation">Stops the search.</param>
-    /// <exception cref="ArgumentException">No user has something that is wanted.</exception>
+    /// <exception cref="ArgumentException">No user has a held-out item.</exception>
     public static TunedBlend Tune(
         TrainingSet known,
         Interactions wanted,
@@ -53,10 +53,12 @@ public static class RecommenderTuning
         return blend with { WasCutShort = brake.WasUsed };
     }
 
-    /// <summary>What the search and its blend will take.</summary>
-    /// <param name="shape">What models may know.</param>
+    /// <summary>Estimates the cost of the search and its blend.</summary>
+    /// <param name="shape">The shape of the training data.</param>
     /// <param name="options">Settings.</param>
-    /// <returns>One fit of each method that is tried; at last the blend: the whole search and the members.</returns>
+    /// <returns>
+    /// The cost of one fit of each method, followed by that of the blend, which includes the search and its members.
+    /// </returns>
     public static IReadOnlyList<Prediction> Predict(DataShape shape, TuningOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -68,7 +70,7 @@ public static class RecommenderTuning
             // A member's best of each user, with the scores of all members.
             new TrainingCost(0, (long)users * BlendWeights.CandidatesOfMember * members.Count * members.Count * 4),
             (sum, member) => sum.And(RecipeCosts.OfScores(member, shape, users)));
-        // Small data are searched to the end before the work is used up.
+        // On small data, the search finishes before the budget is used up.
         var search = new TrainingCost(
             Math.Min(
                 options.Budget.TotalSeconds * TrainingCost.ReferenceSpeed,
@@ -81,7 +83,7 @@ public static class RecommenderTuning
         ];
     }
 
-    /// <summary>What a fit of a tuned blend will take.</summary>
+    /// <summary>Estimates the cost of fitting a tuned blend.</summary>
     public static TrainingCost Predict(DataShape shape, TunedBlend blend)
     {
         ArgumentNullException.ThrowIfNull(blend);
@@ -100,7 +102,7 @@ public static class RecommenderTuning
             .MaxBy(recency => heldOut.Fading(recency).Ndcg(model, options.Threads, cancellation));
     }
 
-    // What other kinds of behaviour are worth compared with the predicted one.
+    // Tunes the weights of the other kinds of behaviour relative to the target kind.
     private static Recipe WeightsFor(
         TrainingSet known,
         HeldOut heldOut,
@@ -134,7 +136,7 @@ public static class RecommenderTuning
         var singles = new List<TunedRecipe>();
         for (var at = 0; at < spaces.Count; at++)
         {
-            // What a quick method leaves over is shared by those that follow.
+            // Budget that a fast method leaves unused is shared by the remaining ones.
             var budget = left.TotalSeconds * TrainingCost.ReferenceSpeed / (spaces.Count - at);
             var search = new RecipeSearch(known, shape, heldOut, options, brake, cancellation);
             var tuned = search.Tune(spaces[at], budget);
@@ -152,37 +154,37 @@ public static class RecommenderTuning
 public sealed record TuningOptions
 {
     /// <summary>
-    /// Work for the search, as time of one core of the reference machine (<see cref="TrainingCost"/>); the methods
-    /// share it. It decides what is tried, whatever the machine. Default 5 minutes.
+    /// The search budget shared by all methods, as time on one reference core (<see cref="TrainingCost"/>), so the
+    /// search is the same on any machine. Default 5 minutes.
     /// </summary>
     public TimeSpan Budget { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// Called before each fit; true cuts the search short, which is reported: then the same data and seed may give
-    /// another model. For callers with a clock, on a machine far slower than the work predicted. Default null: never.
+    /// Called before each fit; returning true stops the search early, which is reported because the result is then not
+    /// reproducible. It lets callers enforce a deadline on slow machines. Default null.
     /// </summary>
     public Func<bool>? Brake { get; init; }
 
-    /// <summary>Held-out users on whom settings are judged. Default 2,000.</summary>
+    /// <summary>The maximum number of validation users for tuning. Default 2,000.</summary>
     public int MostUsers { get; init; } = 2_000;
 
-    /// <summary>Held-out users on whom the weights of the blend are learnt. Default 6,000.</summary>
+    /// <summary>The maximum number of validation users for learning the blend's weights. Default 6,000.</summary>
     public int MostBlendUsers { get; init; } = 6_000;
 
     /// <summary>Methods that would need more memory are left out. Default 1.5 GiB.</summary>
     public long MostBytes { get; init; } = 3L << 29;
 
-    /// <summary>Seed of whatever is random. Default 1.</summary>
+    /// <summary>The random seed. Default 1.</summary>
     public int Seed { get; init; } = 1;
 
     /// <summary>Threads. Default all cores.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 }
 
-/// <summary>The tuned default recommender: what is fitted again on all data.</summary>
+/// <summary>The configuration of the tuned default recommender, which is refitted on all data.</summary>
 public sealed record TunedBlend
 {
-    /// <summary>The recipe of each member that counts.</summary>
+    /// <summary>The configuration of each member with a non-zero weight.</summary>
     public required IReadOnlyList<Recipe> Members { get; init; }
 
     /// <summary>Weight of each member.</summary>
@@ -194,16 +196,18 @@ public sealed record TunedBlend
     /// <summary>NDCG@20 on the held-out users.</summary>
     public required double Ndcg { get; init; }
 
-    /// <summary>Whether the clock cut the search short: the same data and seed may give another model.</summary>
+    /// <summary>
+    /// Whether the search was stopped early, in which case the same data and seed may give another model.
+    /// </summary>
     public bool WasCutShort { get; init; }
 
-    /// <summary>What each method reached by itself, the best first.</summary>
+    /// <summary>Each method's individual result, best first.</summary>
     public required IReadOnlyList<TunedRecipe> Single { get; init; }
 
     /// <summary>Fits the members.</summary>
-    /// <param name="data">What they may know.</param>
-    /// <param name="threads">Threads; they never change the result.</param>
-    /// <param name="seed">Seed of whatever is random.</param>
+    /// <param name="data">The training data.</param>
+    /// <param name="threads">The number of threads. It does not affect the result.</param>
+    /// <param name="seed">The random seed.</param>
     /// <param name="cancellation">Stops the fit.</param>
     public Blend Fit(TrainingSet data, int threads, int seed, CancellationToken cancellation = default) => new(
         Recipe.FitAll(Members, data, threads, seed, cancellation), Weights, Recency);

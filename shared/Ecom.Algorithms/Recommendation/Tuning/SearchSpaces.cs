@@ -1,13 +1,15 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>What the default pipeline tries of each method: the same for every data set.</summary>
+/// <summary>The default pipeline's search space for each method, which is the same for every data set.</summary>
 internal static class SearchSpaces
 {
-    /// <summary>Most items for which a dense items × items matrix is solved: beyond it fits take minutes and artefacts
-    /// half a gibibyte.</summary>
+    /// <summary>
+    /// The maximum number of items for a dense items × items model. Beyond it, fits take minutes and artefacts half a
+    /// gibibyte.
+    /// </summary>
     public const int MostItemsOfAutoencoder = 8_000;
 
-    /// <summary>What is tried where a method's first setting fits the memory.</summary>
+    /// <summary>Returns the spaces of the methods whose initial configuration fits in memory.</summary>
     public static IReadOnlyList<SearchSpace> For(DataShape shape, long mostBytes) =>
         [.. All(shape).Where(space => RecipeCosts.OfFit(space.Start, shape).Bytes <= mostBytes)];
 

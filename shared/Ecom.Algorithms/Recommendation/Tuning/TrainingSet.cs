@@ -1,6 +1,6 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>What recommenders are fitted on.</summary>
+/// <summary>The training data of a recommender.</summary>
 /// <param name="Matrix">Users × items; with several kinds of behaviour as many columns for each of them, the first
 /// kind first.</param>
 /// <param name="Histories">The same users' columns, in time order where it is known.</param>
@@ -10,16 +10,15 @@ public sealed record TrainingSet(Interactions Matrix, HistorySet Histories, IRea
     /// <summary>Names of the kinds of behaviour; the first is the one that is predicted. Default one kind.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = ["buy"];
 
-    /// <summary>Items × what they are (brand, category, words…): how much an item has of each attribute. Null if
-    /// nothing is known of them.</summary>
+    /// <summary>The items × attributes weights (brand, category, words); null if items have no attributes.</summary>
     public Interactions? Attributes { get; init; }
 
-    /// <summary>Data that knows no time.</summary>
+    /// <summary>Creates a training set without timestamps.</summary>
     public static TrainingSet Of(Interactions matrix, IReadOnlyList<string> itemIds) =>
         new(matrix, HistorySet.Of(matrix), itemIds);
 
-    /// <summary>The same data with all kinds of behaviour as one.</summary>
-    /// <param name="weights">What one event of each kind counts; 0 leaves the kind out.</param>
+    /// <summary>Returns the data with the kinds of behaviour weighted and merged into one.</summary>
+    /// <param name="weights">The weight of one event of each kind; 0 excludes the kind.</param>
     /// <param name="isApart">Whether each kind keeps columns of its own; else an item's kinds add up.</param>
     internal TrainingSet Weighed(IReadOnlyList<float> weights, bool isApart)
     {
@@ -48,11 +47,11 @@ public sealed record TrainingSet(Interactions Matrix, HistorySet Histories, IRea
         };
     }
 
-    /// <summary>Sizes that say what a fit takes, all kinds added up.</summary>
+    /// <summary>Returns the size statistics for cost estimates, with all kinds summed.</summary>
     internal DataShape Shape() => DataShape.Of(
         Kinds.Count == 1 ? Matrix : Weighed([.. Enumerable.Repeat(1f, Kinds.Count)], isApart: false).Matrix);
 
-    /// <summary>What was done in the kind that is predicted.</summary>
+    /// <summary>Returns the interactions of the target kind.</summary>
     internal Interactions Predicted() => Kinds.Count == 1
         ? Matrix
         : Weighed([1, .. Enumerable.Repeat(0f, Kinds.Count - 1)], isApart: false).Matrix;

@@ -114,7 +114,7 @@ internal sealed class UserCandidates
 
     private ReadOnlySpan<float> Row(int member) => _scores.AsSpan(member * _count, _count);
 
-    // The place of a wanted candidate is the number of those before it: no sorting. Equal ones go by their order.
+    // A candidate's rank is the number of higher scores, so no sorting is needed. Ties are broken by index.
     private static int Before(ReadOnlySpan<float> sums, int at)
     {
         var (own, before, other) = (sums[at], 0, 0);

@@ -2,13 +2,16 @@ using System.Text.Json;
 
 namespace Ecom.ServiceDefaults.Messaging.Bundles;
 
-/// <summary>Messages of one type in one delivery, which costs the broker and a consumer about as much as one.</summary>
-/// <typeparam name="T">A record of Ecom.Contracts; it gives the bundles an exchange of their own.</typeparam>
-/// <param name="Exchange">That of the messages, which is also their type in an envelope.</param>
-/// <param name="Items">In the order in which they were published.</param>
+/// <summary>
+/// Carries messages of one type in a single delivery, which costs the broker and the consumer about as much as one
+/// message.
+/// </summary>
+/// <typeparam name="T">A record from Ecom.Contracts. Each type has its own exchange for bundles.</typeparam>
+/// <param name="Exchange">The exchange of the bundled messages, which is also their type name in an envelope.</param>
+/// <param name="Items">The messages in publishing order.</param>
 public sealed record Bundle<T>(string Exchange, IReadOnlyList<BundleItem> Items);
 
 /// <summary>A message in a bundle.</summary>
-/// <param name="MessageId">The id that it has when it travels alone.</param>
-/// <param name="Message">The message, not read yet: one that cannot be read must fail alone.</param>
+/// <param name="MessageId">The id that the message has when it is sent individually.</param>
+/// <param name="Message">The message as raw JSON, so that an unreadable message does not fail the others.</param>
 public sealed record BundleItem(Guid MessageId, JsonElement Message);

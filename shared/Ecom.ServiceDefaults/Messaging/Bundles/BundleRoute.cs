@@ -4,32 +4,32 @@ using RabbitMQ.Client;
 
 namespace Ecom.ServiceDefaults.Messaging.Bundles;
 
-/// <summary>Keeps from a queue the single messages that it also gets in a bundle.</summary>
+/// <summary>Prevents a queue from receiving individual messages that it also receives in a bundle.</summary>
 /// <remarks>
 /// <para>
-/// Every message is published by itself, since any program may subscribe to it; those of a bundle carry the routing key
-/// <see cref="Bundled"/>. Between their exchange and the queue stands a sieve, which drops that key and passes all else
-/// on to the exchange of the bundles.
+/// Every message is published individually, because any program may subscribe to it. Messages that are also in a bundle
+/// carry the routing key <see cref="Bundled"/>. A filter exchange between their exchange and the queue drops that key
+/// and forwards everything else to the bundle exchange.
 /// </para>
 /// <para>
-/// MassTransit binds the queue to both exchanges whenever it connects; the sieve replaces the first binding afterwards.
-/// Until then, or if that fails, messages come twice, which consumers expect. None is missed, since a bundle is
+/// MassTransit binds the queue to both exchanges whenever it connects, and the filter then replaces the first binding.
+/// Until then, or if that fails, messages arrive twice, which consumers tolerate. None is missed, because a bundle is
 /// published after its messages.
 /// </para>
 /// </remarks>
 internal sealed partial class BundleRoute(string exchange, string queue, Broker broker, ILogger<BundleRoute> logger)
     : IReceiveEndpointObserver
 {
-    /// <summary>Routing key of a message that is in a bundle too.</summary>
+    /// <summary>The routing key of a message that is also in a bundle.</summary>
     public const string Bundled = "bundled";
 
-    /// <summary>Header of a bundle: how many messages it holds.</summary>
+    /// <summary>The header that holds the number of messages in a bundle.</summary>
     public const string SizeHeader = "Bundle-Size";
 
-    /// <summary>The exchange of the bundles of a type, as MassTransit names it.</summary>
+    /// <summary>Returns MassTransit's name for the exchange of a type's bundles.</summary>
     public static string ExchangeOf(string exchange) => $"{typeof(Bundle<>).Namespace}:Bundle--{exchange}--";
 
-    /// <summary>What an envelope calls the bundles of a type.</summary>
+    /// <summary>Returns the envelope type name of a type's bundles.</summary>
     public static string TypeOf(string exchange) => $"{typeof(Bundle<>).Namespace}:Bundle[[{exchange}]]";
 
     public async Task Ready(ReceiveEndpointReady ready)
@@ -49,7 +49,7 @@ internal sealed partial class BundleRoute(string exchange, string queue, Broker 
                 durable: true,
                 arguments: new Dictionary<string, object?> { ["alternate-exchange"] = ExchangeOf(exchange) });
 
-            // What is routed back to where it is goes nowhere, and does not count as unrouted.
+            // A message routed back to the same exchange is dropped and does not count as unrouted.
             await channel.ExchangeBindAsync(destination: sieve, source: sieve, Bundled);
             await channel.ExchangeBindAsync(destination: sieve, source: exchange, string.Empty);
             await channel.ExchangeUnbindAsync(destination: queue, source: exchange, string.Empty);

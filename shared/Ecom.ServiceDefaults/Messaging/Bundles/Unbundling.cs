@@ -12,21 +12,21 @@ using Microsoft.Extensions.Logging;
 
 namespace Ecom.ServiceDefaults.Messaging.Bundles;
 
-/// <summary>Hands the messages of bundles to their consumers, each under its own id.</summary>
+/// <summary>Passes the messages in bundles to their consumers, each with its own id.</summary>
 /// <remarks>
-/// A message that fails goes back into the queue alone, and is retried and parked like any other: its bundle is done
-/// without it.
+/// A failed message is requeued individually and is retried and parked like any other. The rest of its bundle
+/// completes.
 /// </remarks>
 internal sealed partial class Unbundling(
     IServiceProvider services, Broker broker, TimeProvider clock, ILogger<Unbundling> logger)
 {
-    // Enough to fill a consumer's groups; more would only wait for its connections.
+    // Enough to fill a consumer's batches. More would only wait for its database connections.
     private const int BundlesAtOnce = 6;
     private static readonly Meter _meter = new("Ecom.Messaging");
     private static readonly Counter<long> _unbundled = _meter.CreateCounter<long>(
         "ecom.messages.unbundled", "{message}", "Messages that were consumed from bundles.");
 
-    /// <summary>Lets a queue take bundles of what its consumer consumes.</summary>
+    /// <summary>Lets a queue receive bundles of the message type that its consumer handles.</summary>
     public void AddTo(IReceiveEndpointConfigurator endpoint, string queue, Type consumer)
     {
         var places = new SemaphoreSlim(BundlesAtOnce);
@@ -38,8 +38,8 @@ internal sealed partial class Unbundling(
             .Invoke(this, [endpoint, queue]);
     }
 
-    /// <summary>Puts the messages of a bundle that failed as a whole back into its queue, each alone.</summary>
-    /// <returns>False if it is no bundle, or cannot be read.</returns>
+    /// <summary>Requeues the messages of a failed bundle individually.</summary>
+    /// <returns>False if the envelope is not a readable bundle.</returns>
     public async Task<bool> TrySplitAsync(string queue, ReadOnlyMemory<byte> envelope, CancellationToken cancellation)
     {
         if (Envelopes.ReadBundle(envelope) is not { } bundle)
@@ -48,12 +48,12 @@ internal sealed partial class Unbundling(
         }
 
         await SendAloneAsync(queue, bundle.Exchange, bundle.Items, cancellation);
-        LogAlone(bundle.Items.Count, bundle.Items.Count, queue, "the bundle was given up");
+        LogAlone(bundle.Items.Count, bundle.Items.Count, queue, "the bundle failed");
         return true;
     }
 
-    // A single message takes no place, but does not pass the bundles that wait for one: fraud judges a payment by
-    // those before it.
+    // An individual message holds no slot, but it must not overtake bundles that are waiting for one, because fraud
+    // scores a payment using the payments before it.
     private static async Task TakeTurnAsync(ConsumeContext delivery, IPipe<ConsumeContext> next, SemaphoreSlim places)
     {
         await places.WaitAsync(delivery.CancellationToken);
@@ -92,7 +92,7 @@ internal sealed partial class Unbundling(
     {
         var items = bundle.Message.Items;
 
-        // As tasks, whatever is thrown.
+        // The async lambda captures every exception in its task.
         Task[] consuming =
         [
             .. items.Select(async item => await consumer.Consume(new MessageConsumeContext<T>(
@@ -124,7 +124,7 @@ internal sealed partial class Unbundling(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Failed} of {All} messages in a bundle of {Queue} failed and are tried again alone: {Reason}")]
+        Message = "{Failed} of {All} messages in a bundle of {Queue} failed and are retried separately: {Reason}")]
     private partial void LogAlone(int failed, int all, string queue, string reason);
 
     private sealed class Alone(ConsumeContext bundle, Guid messageId) : ConsumeContextProxy(bundle)

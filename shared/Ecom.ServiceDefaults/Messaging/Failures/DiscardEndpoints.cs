@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
-/// <summary>Gives up parked messages for good, with a reason.</summary>
+/// <summary>Permanently discards parked messages and records the reason.</summary>
 internal static class DiscardEndpoints
 {
     private const int MostReasonCharacters = 500;
@@ -43,7 +43,7 @@ internal static class DiscardEndpoints
         return discarded
             ? TypedResults.Ok(ErrorItem.Of(row))
             : TypedResults.Problem(
-                title: "Handled already",
+                title: "Already handled",
                 detail: $"It was {row.State} by {row.HandledBy} at {row.HandledAt:u}. There is nothing left to do.",
                 statusCode: StatusCodes.Status409Conflict);
     }

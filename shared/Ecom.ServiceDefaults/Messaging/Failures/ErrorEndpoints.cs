@@ -12,7 +12,7 @@ using RabbitMQ.Client.Exceptions;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
-/// <summary>Messages that this service could not handle: list, read, replay.</summary>
+/// <summary>Lists, reads and replays messages that this service failed to handle.</summary>
 internal static class ErrorEndpoints
 {
     private const int MostRows = 500;
@@ -129,8 +129,8 @@ internal static class ErrorEndpoints
 
     public static ProblemHttpResult NotFound() => TypedResults.Problem(
         title: "No such message",
-        detail: "This service has no failed message of this id. GET /v1/errors lists them; what was replayed or "
-            + "discarded is kept for 30 days.",
+        detail: "This service has no failed message with this id. GET /v1/errors lists them. A replayed or "
+            + "discarded message is retained for 30 days.",
         statusCode: StatusCodes.Status404NotFound);
 
     private static ProblemHttpResult NotPublished(Exception error) => error is PublishException { IsReturn: true }

@@ -6,12 +6,12 @@ using Ecom.ServiceDefaults.OpenApi;
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
 /// <summary>A page of failed messages.</summary>
-/// <param name="Items">Newest first.</param>
+/// <param name="Items">The messages, newest first.</param>
 /// <param name="Next">The cursor of the next page; null if this is the last.</param>
-/// <param name="Counts">All that fit the filter, by queue and fault.</param>
+/// <param name="Counts">The number of messages that match the filter, by queue and exception type.</param>
 internal sealed record ErrorPage(IReadOnlyList<ErrorItem> Items, string? Next, IReadOnlyList<ParkedCount> Counts);
 
-/// <summary>A failed message without body.</summary>
+/// <summary>A failed message without its body.</summary>
 /// <param name="Id">The id for reading, replaying or discarding the message.</param>
 /// <param name="Queue">The queue of the consumer that failed.</param>
 /// <param name="MessageId">The message's id on the bus.</param>
@@ -47,14 +47,14 @@ internal sealed record ErrorItem(
         row.FirstFailedAt, row.LastFailedAt, row.TraceId, row.State, row.HandledAt, row.HandledBy, row.HandledReason);
 }
 
-/// <summary>A failed message with everything.</summary>
-/// <param name="Message">What the list shows of it.</param>
-/// <param name="ContentType">As its sender said.</param>
-/// <param name="Headers">As its sender gave them.</param>
-/// <param name="Body">Its body; null if it is not JSON.</param>
-/// <param name="BodyText">The body's first characters where it is not JSON.</param>
-/// <param name="BodyBytes">Length of the body.</param>
-/// <param name="FaultStack">Start of the stack.</param>
+/// <summary>A failed message with its headers, body and stack trace.</summary>
+/// <param name="Message">The summary that the list also returns.</param>
+/// <param name="ContentType">The content type set by the sender.</param>
+/// <param name="Headers">The headers set by the sender.</param>
+/// <param name="Body">The body, or null if it is not JSON.</param>
+/// <param name="BodyText">The start of the body as text, if it is not JSON.</param>
+/// <param name="BodyBytes">The length of the body in bytes.</param>
+/// <param name="FaultStack">The start of the stack trace.</param>
 internal sealed record ErrorDetail(
     ErrorItem Message,
     string? ContentType,
@@ -95,33 +95,33 @@ internal sealed record ErrorDetail(
     }
 }
 
-/// <summary>Which parked messages to handle; null parts mean all.</summary>
+/// <summary>Selects parked messages. A filter that is null matches all messages.</summary>
 /// <example>{"queue": "fraud-order-placed", "limit": 100}</example>
 internal record ErrorSelection
 {
     /// <summary>Name of the consumer's queue.</summary>
     public string? Queue { get; init; }
 
-    /// <summary>Name of the contract, full or its last part: "OrderPlaced".</summary>
+    /// <summary>The full or short name of the message type, for example "OrderPlaced".</summary>
     public string? Type { get; init; }
 
-    /// <summary>Most messages, 1 to 1,000, which is the default.</summary>
+    /// <summary>The maximum number of messages, from 1 to 1,000. The default is 1,000.</summary>
     public int? Limit { get; init; }
 
     internal ParkedFilter Filter => new(
         string.IsNullOrWhiteSpace(Queue) ? null : Queue, string.IsNullOrWhiteSpace(Type) ? null : Type, null);
 }
 
-/// <summary>Which parked messages to give up, and why.</summary>
+/// <summary>Selects the parked messages to discard and gives the reason.</summary>
 /// <example>{"queue": "fraud-order-placed", "reason": "Test orders from the staging shop."}</example>
 internal sealed record ErrorDiscard : ErrorSelection
 {
-    /// <summary>For those who look later; must be given.</summary>
+    /// <summary>Why the messages are discarded, for the audit record. Required.</summary>
     [Required]
     public string? Reason { get; init; }
 }
 
-/// <summary>What a request by filter has done.</summary>
-/// <param name="Handled">Messages replayed or discarded.</param>
-/// <param name="Left">Messages of the same filter that are still parked.</param>
+/// <summary>The result of replaying or discarding messages by filter.</summary>
+/// <param name="Handled">The number of messages replayed or discarded.</param>
+/// <param name="Left">The number of matching messages that are still parked.</param>
 internal sealed record HandledErrors(int Handled, long Left);

@@ -6,16 +6,18 @@ using RabbitMQ.Client;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
-/// <summary>Between a message in an error queue and its row, in both directions.</summary>
+/// <summary>Converts between a message in an error queue and its database row.</summary>
 internal static class FailedDelivery
 {
     private const string TypePrefix = "urn:message:";
 
-    /// <summary>What is kept of a message: everything that publishing it again needs, and why it failed.</summary>
+    /// <summary>
+    /// Creates the row for a failed message, with the cause of the failure and everything needed to publish it again.
+    /// </summary>
     /// <param name="queue">The consumer's queue.</param>
-    /// <param name="properties">Its properties, with the headers of its failures.</param>
-    /// <param name="body">Its bytes, whatever they are.</param>
-    /// <param name="now">When it is parked, where no header tells when it failed.</param>
+    /// <param name="properties">The message's properties, including its failure headers.</param>
+    /// <param name="body">The raw body, which need not be valid JSON.</param>
+    /// <param name="now">The failure time to use if no header provides one.</param>
     public static ParkedMessage Read(
         string queue, IReadOnlyBasicProperties properties, byte[] body, DateTimeOffset now)
     {
@@ -45,9 +47,7 @@ internal static class FailedDelivery
         });
     }
 
-    /// <summary>
-    /// The properties to publish a kept message by: its own id and headers, as if it had never failed.
-    /// </summary>
+    /// <summary>Creates the properties for republishing a parked message with its original id and headers.</summary>
     public static BasicProperties PropertiesOf(ParkedMessage message) => new()
     {
         MessageId = message.MessageId,
@@ -65,7 +65,7 @@ internal static class FailedDelivery
                 ? header.Value
                 : WithoutNull(FailureHeaders.Text(header.Value))));
 
-    // PostgreSQL takes no NUL in a text, and what it does not take would come back for ever.
+    // PostgreSQL rejects NUL in text, and a message that cannot be stored would be redelivered forever.
     private static ParkedMessage Storable(ParkedMessage message) => message with
     {
         MessageKey = WithoutNull(message.MessageKey),

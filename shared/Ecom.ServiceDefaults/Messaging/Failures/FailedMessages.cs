@@ -11,9 +11,9 @@ using RabbitMQ.Client;
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
 /// <summary>
-/// Takes a message that its consumer could not handle: into a delay queue, or, when it was there often enough or can
-/// never succeed, into the error queue. The broker has confirmed the copy before the original is acknowledged; a
-/// crash in between gives the message twice, with the same id.
+/// Moves a message that its consumer failed to handle to a delay queue, or to the error queue if its retries are
+/// exhausted or it can never succeed. The broker confirms the copy before the original is acknowledged, so a crash in
+/// between delivers the message twice with the same id.
 /// </summary>
 internal sealed partial class FailedMessages(
     Broker broker, FailureQueues queues, TimeProvider clock, ILogger<FailedMessages> logger)
@@ -24,9 +24,10 @@ internal sealed partial class FailedMessages(
     private static readonly Counter<long> _delayed = _meter.CreateCounter<long>(
         "ecom.retries.delayed", "{message}", "Messages set aside for a later retry.");
 
-    /// <summary>Puts the message aside.</summary>
-    /// <exception cref="RabbitMQ.Client.Exceptions.RabbitMQClientException">The broker did not take the copy: the
-    /// original must not be acknowledged.</exception>
+    /// <summary>Moves the message to a delay queue or the error queue.</summary>
+    /// <exception cref="RabbitMQ.Client.Exceptions.RabbitMQClientException">
+    /// The broker did not accept the copy, so the original must not be acknowledged.
+    /// </exception>
     public async Task TakeAsync(ReceiveContext context, Exception fault)
     {
         Activity.Current.Fail(fault);
@@ -57,7 +58,7 @@ internal sealed partial class FailedMessages(
         LogDelayed(queue, properties.MessageId, later.Delay, fault.GetType().Name, fault.Message);
     }
 
-    /// <summary>The properties of a message, with headers that say how it failed.</summary>
+    /// <summary>Returns the message's properties with added headers that describe the failure.</summary>
     public static BasicProperties Describe(
         IReadOnlyBasicProperties received, int attempts, Exception fault, DateTimeOffset now)
     {
@@ -72,7 +73,8 @@ internal sealed partial class FailedMessages(
         return properties;
     }
 
-    // A consumer may fail on the JSON of somebody else; only a message that cannot be read itself is hopeless.
+    // A consumer may fail on JSON from another source. The failure is permanent only if the message itself is
+    // unreadable.
     private static bool IsFinal(Exception fault) =>
         fault is UnusableMessageException or SerializationException or UnknownMessageException
         || (fault is JsonException
@@ -93,6 +95,6 @@ internal sealed partial class FailedMessages(
     private partial void LogParked(string queue, string? messageId, int attempts, string fault, string reason);
 }
 
-/// <summary>No consumer of the queue takes a message of this type.</summary>
+/// <summary>Thrown when no consumer of the queue handles the message's type.</summary>
 internal sealed class UnknownMessageException()
     : Exception("No consumer of this queue takes a message of this type.");

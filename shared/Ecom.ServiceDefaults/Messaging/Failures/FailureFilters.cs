@@ -2,12 +2,12 @@ using MassTransit;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
-/// <summary>What MassTransit does with messages that were not handled.</summary>
+/// <summary>Configures how MassTransit treats messages that were not handled.</summary>
 internal static class FailureFilters
 {
     /// <summary>
-    /// Puts aside what fails after the short retries, and what no consumer takes, in place of MassTransit's error and
-    /// skipped queues.
+    /// Diverts messages that still fail after the in-memory retries, or that no consumer handles. This replaces
+    /// MassTransit's error and skipped queues.
     /// </summary>
     public static void UseFailedMessages(this IReceiveEndpointConfigurator endpoint, FailedMessages failed)
     {

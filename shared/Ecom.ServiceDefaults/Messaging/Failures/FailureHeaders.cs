@@ -4,7 +4,7 @@ using RabbitMQ.Client;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
-/// <summary>What a failed message carries in addition to its own headers.</summary>
+/// <summary>The headers that are added to a failed message.</summary>
 internal static class FailureHeaders
 {
     public const string Attempts = "ecom-attempts";
@@ -16,12 +16,11 @@ internal static class FailureHeaders
 
     private const string Own = "ecom-";
 
-    // The broker's own: kept, x-death would make it take the next detour through a delay queue for a cycle, and drop.
+    // The broker's headers are removed, because with x-death it would treat the next pass through a delay queue as a
+    // cycle and drop the message.
     private const string Brokers = "x-";
 
-    /// <summary>
-    /// The properties of a message as its sender gave them, id included, to publish it again by.
-    /// </summary>
+    /// <summary>Returns the message's original properties, including its id, for republishing.</summary>
     public static BasicProperties Original(IReadOnlyBasicProperties properties)
     {
         var copy = new BasicProperties(properties)
@@ -34,18 +33,18 @@ internal static class FailureHeaders
         return copy;
     }
 
-    /// <summary>Headers without those of failures and of the broker.</summary>
+    /// <summary>Returns the headers without failure headers and broker headers.</summary>
     public static Dictionary<string, object?> Original(IEnumerable<KeyValuePair<string, object?>>? headers) =>
         (headers ?? [])
             .Where(header => !header.Key.StartsWith(Own, StringComparison.Ordinal)
                 && !header.Key.StartsWith(Brokers, StringComparison.Ordinal))
             .ToDictionary();
 
-    /// <summary>A header as text; null if there is none.</summary>
+    /// <summary>Returns a header as text, or null if it is missing.</summary>
     public static string? Text(IReadOnlyBasicProperties properties, string name) =>
         properties.Headers?.TryGetValue(name, out var value) == true ? Text(value) : null;
 
-    /// <summary>A header's value as text: strings come as bytes.</summary>
+    /// <summary>Converts a header value to text. Strings arrive as bytes.</summary>
     public static string? Text(object? value) => value switch
     {
         null => null,
@@ -53,13 +52,13 @@ internal static class FailureHeaders
         _ => Convert.ToString(value, CultureInfo.InvariantCulture),
     };
 
-    /// <summary>How often the message failed; 0 if it never did.</summary>
+    /// <summary>Returns how often the message has failed.</summary>
     public static int CountAttempts(IReadOnlyBasicProperties properties) =>
         int.TryParse(Text(properties, Attempts), NumberStyles.None, CultureInfo.InvariantCulture, out var attempts)
             ? attempts
             : 0;
 
-    /// <summary>A header that holds a time; null if there is none.</summary>
+    /// <summary>Returns a header as a time, or null if it is missing.</summary>
     public static DateTimeOffset? Time(IReadOnlyBasicProperties properties, string name) =>
         DateTimeOffset.TryParse(
             Text(properties, name), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)

@@ -5,27 +5,30 @@ using RabbitMQ.Client;
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
 /// <summary>
-/// Where failed messages wait: for each consumer's queue an error queue, from which they go into the table
-/// <c>parked_messages</c>, and for each delay one queue of the service, in which a message lies until its time to
-/// live is over and the broker puts it back into the queue that it came from.
+/// Declares the queues for failed messages. Each consumer queue has an error queue, which is drained into the table
+/// <c>parked_messages</c>. Each retry delay has one queue per service, where a message waits until its time to live
+/// expires and the broker returns it to its original queue.
 /// </summary>
 internal sealed class FailureQueues(
     Broker broker, ConsumerQueues queues, ServiceIdentity identity, IOptions<MessagingOptions> options)
 {
-    // A message that kills its consumer that often is parked; without a limit it would kill for ever.
+    // A message that crashes its consumer this many times is parked. Without a limit it would crash it forever.
     private const int DeliveryLimit = 20;
 
-    /// <summary>The delay queues, the shortest first: one for each time a message is tried again.</summary>
+    /// <summary>The delay queues, one per retry, shortest first.</summary>
     public IReadOnlyList<DelayQueue> Delays { get; } =
         [.. options.Value.LaterRetries.Select(delay => new DelayQueue(NameOf(identity.Name, delay), delay))];
 
     /// <summary>The error queues of this service.</summary>
     public IEnumerable<string> Errors => queues.Names.Select(ErrorsOf);
 
-    /// <summary>Name of a queue's error queue, and of the exchange for what exceeds the delivery limit.</summary>
+    /// <summary>
+    /// Returns the name of a queue's error queue, which also names the exchange for messages that exceed the delivery
+    /// limit.
+    /// </summary>
     public static string ErrorsOf(string queue) => $"{queue}_error";
 
-    /// <summary>The queue whose error queue this is.</summary>
+    /// <summary>Returns the queue that an error queue belongs to.</summary>
     public static string SourceOf(string errorQueue) => errorQueue[..^"_error".Length];
 
     /// <summary>The arguments of a consumer's queue.</summary>
@@ -37,7 +40,8 @@ internal sealed class FailureQueues(
     };
 
     /// <summary>
-    /// Declares them all. Before a message needs them: what is dead-lettered into nothing is lost.
+    /// Declares all error and delay queues. This must happen first, because a message dead-lettered to a missing queue
+    /// is lost.
     /// </summary>
     public async Task DeclareAsync(CancellationToken cancellation)
     {
@@ -77,8 +81,8 @@ internal sealed class FailureQueues(
         static string Text(double count, string unit) => count.ToString("0", CultureInfo.InvariantCulture) + unit;
     }
 
-    // No dead-letter routing key: the message keeps its own, which is the queue that it goes back to. At least once,
-    // because the default strategy may lose a message on its way.
+    // There is no dead-letter routing key, so the message keeps its own, which names the queue it returns to. The
+    // strategy is at-least-once because the default strategy can lose messages.
     private static Dictionary<string, object?> DelayArguments(TimeSpan delay) => new()
     {
         ["x-queue-type"] = "quorum",
@@ -96,7 +100,7 @@ internal sealed class FailureQueues(
     }
 }
 
-/// <summary>A queue in which a message waits.</summary>
-/// <param name="Name">Its name, and that of its exchange.</param>
-/// <param name="Delay">How long.</param>
+/// <summary>A queue in which a message waits for its retry.</summary>
+/// <param name="Name">The name of the queue and of its exchange.</param>
+/// <param name="Delay">How long a message waits.</param>
 internal sealed record DelayQueue(string Name, TimeSpan Delay);

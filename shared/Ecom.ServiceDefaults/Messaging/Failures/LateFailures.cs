@@ -3,21 +3,20 @@ using Npgsql;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
-/// <summary>Parks messages that a consumer kept in a <see cref="TableQueue"/> and that failed there.</summary>
-/// <param name="database">The service's database.</param>
-/// <param name="clock">Gives the time of a failure.</param>
-/// <param name="logger">Where each is logged.</param>
+/// <summary>Parks messages that failed after a consumer stored them in a <see cref="TableQueue"/>.</summary>
 public sealed partial class LateFailures(NpgsqlDataSource database, TimeProvider clock, ILogger<LateFailures> logger)
 {
     private readonly ParkedMessages _parked = new(database, clock);
 
-    /// <summary>Parks a message as if its consumer had failed: a replay gives it to that consumer again.</summary>
+    /// <summary>
+    /// Parks a message as if its consumer had failed, so that a replay delivers it to that consumer again.
+    /// </summary>
     /// <param name="queue">The consumer's queue.</param>
     /// <param name="messageId">The message's id.</param>
-    /// <param name="contract">Its type.</param>
+    /// <param name="contract">The message's type.</param>
     /// <param name="json">The message as UTF-8 JSON.</param>
-    /// <param name="fault">Why it failed.</param>
-    /// <param name="cancellation">Ends the work.</param>
+    /// <param name="fault">The exception that caused the failure.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     public async Task ParkAsync(
         string queue, Guid messageId, Type contract, byte[] json, Exception fault, CancellationToken cancellation)
     {

@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
-/// <summary>How many messages wait parked, by queue, as last counted: for health and metrics.</summary>
+/// <summary>Caches the number of parked messages per queue for health checks and metrics.</summary>
 internal sealed class ParkedCounts : IDisposable
 {
     private readonly ParkedMessages _parked;
@@ -25,7 +25,7 @@ internal sealed class ParkedCounts : IDisposable
         var byQueue = counts.GroupBy(count => count.Queue).ToDictionary(
             queue => queue.Key, queue => queue.Sum(count => count.Messages));
 
-        // A queue whose last message was handled goes back to 0, not away.
+        // A queue whose last message was handled reports 0 instead of disappearing.
         _byQueue = _byQueue.Keys.Union(byQueue.Keys).ToImmutableDictionary(
             queue => queue, queue => byQueue.GetValueOrDefault(queue));
     }

@@ -7,7 +7,7 @@ internal sealed record ParkedMessage
     public const string Replayed = "replayed";
     public const string Discarded = "discarded";
 
-    /// <summary>Order of parking; 0 before it is stored.</summary>
+    /// <summary>The order in which messages were parked, or 0 before the row is stored.</summary>
     public long Position { get; init; }
 
     public required Guid Id { get; init; }
@@ -21,7 +21,7 @@ internal sealed record ParkedMessage
 
     public required string? CorrelationId { get; init; }
 
-    /// <summary>Full name of the contract; null where the body does not tell.</summary>
+    /// <summary>The full name of the message type, or null if the body does not contain it.</summary>
     public required string? MessageType { get; init; }
 
     public required string? ContentType { get; init; }
@@ -36,10 +36,10 @@ internal sealed record ParkedMessage
 
     public required string FaultMessage { get; init; }
 
-    /// <summary>Start of the stack; null if no exception was seen.</summary>
+    /// <summary>The start of the stack trace, or null if no exception was seen.</summary>
     public required string? FaultStack { get; init; }
 
-    /// <summary>How often it came to the consumer, retries in memory not counted.</summary>
+    /// <summary>The number of deliveries to the consumer, excluding in-memory retries.</summary>
     public required int Attempts { get; init; }
 
     public required DateTimeOffset FirstFailedAt { get; init; }
@@ -60,13 +60,13 @@ internal sealed record ParkedMessage
     public string? HandledReason { get; init; }
 }
 
-/// <summary>Which parked messages are meant; null parts mean all.</summary>
+/// <summary>Selects parked messages. A field that is null matches all messages.</summary>
 /// <param name="Queue">Name of the consumer's queue.</param>
-/// <param name="Type">Name of the contract, full or its last part: "OrderPlaced".</param>
+/// <param name="Type">The full or short name of the message type, for example "OrderPlaced".</param>
 /// <param name="State">"parked", "replayed" or "discarded".</param>
 internal sealed record ParkedFilter(string? Queue, string? Type, string? State);
 
-/// <summary>How many messages of a queue failed of the same fault.</summary>
+/// <summary>The number of messages in a queue that failed with the same exception type.</summary>
 internal sealed record ParkedCount
 {
     /// <summary>Name of the consumer's queue.</summary>

@@ -6,10 +6,10 @@ namespace Ecom.ServiceDefaults.Messaging.Failures;
 /// <summary>The store of failed messages: table <c>parked_messages</c>.</summary>
 internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clock)
 {
-    // Locks rows for as long as their publication takes, and a crash publishes no more than these twice.
+    // The batch size for replays. Rows stay locked while they are published, and a crash duplicates at most one batch.
     private const int RowsAtOnce = 50;
 
-    /// <summary>Keeps a message; one that waits already is kept once, with its newest fault.</summary>
+    /// <summary>Stores a message. If it is already parked, its row is updated with the latest failure.</summary>
     public async Task AddAsync(ParkedMessage message, CancellationToken cancellation)
     {
         const string Sql = """
@@ -28,11 +28,11 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
         await database.ExecuteAsync(Sql, message, cancellation);
     }
 
-    /// <summary>Messages without their bodies, newest first.</summary>
-    /// <param name="filter">Which.</param>
-    /// <param name="before">Only what is older than this position; null for the newest.</param>
-    /// <param name="limit">Most rows.</param>
-    /// <param name="cancellation">Stops the reading.</param>
+    /// <summary>Lists messages without their bodies, newest first.</summary>
+    /// <param name="filter">Selects the messages.</param>
+    /// <param name="before">Only messages before this position are returned. Null starts with the newest.</param>
+    /// <param name="limit">The maximum number of rows.</param>
+    /// <param name="cancellation">The cancellation token.</param>
     public async Task<IReadOnlyList<ParkedMessage>> ListAsync(
         ParkedFilter filter, long? before, int limit, CancellationToken cancellation)
     {
@@ -53,7 +53,7 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
             Sql, new { filter.Queue, filter.Type, filter.State, before, limit }, cancellation);
     }
 
-    /// <summary>How many there are by queue and fault, the most frequent first.</summary>
+    /// <summary>Counts messages by queue and exception type, most frequent first.</summary>
     public async Task<IReadOnlyList<ParkedCount>> CountAsync(ParkedFilter filter, CancellationToken cancellation)
     {
         const string Sql = """
@@ -69,7 +69,7 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
         return await database.QueryAsync<ParkedCount>(Sql, filter, cancellation);
     }
 
-    /// <summary>One message with everything; null if there is none of this id.</summary>
+    /// <summary>Returns the complete message with this id, or null if there is none.</summary>
     public async Task<ParkedMessage?> FindAsync(Guid id, CancellationToken cancellation)
     {
         return await database.QuerySingleOrDefaultAsync<ParkedMessage>(
@@ -77,10 +77,10 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
     }
 
     /// <summary>
-    /// Hands one message to <paramref name="publish"/>, whatever its state, and marks it as replayed. A crash in
-    /// between leaves it as it was.
+    /// Passes one message in any state to <paramref name="publish"/> and marks it as replayed. A crash in between
+    /// leaves it unchanged.
     /// </summary>
-    /// <returns>False if there is none of this id.</returns>
+    /// <returns>False if no message has this id.</returns>
     public async Task<bool> ReplayAsync(
         Guid id, string by, Func<ParkedMessage, Task> publish, CancellationToken cancellation)
     {
@@ -100,10 +100,10 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
     }
 
     /// <summary>
-    /// Hands messages that wait to <paramref name="publish"/>, the oldest first, and marks them as replayed, some at a
-    /// time. A crash leaves those at hand as they were.
+    /// Passes parked messages to <paramref name="publish"/> in batches, oldest first, and marks them as replayed. A
+    /// crash leaves the current batch unchanged.
     /// </summary>
-    /// <returns>How many; what another call replays just now is not among them.</returns>
+    /// <returns>The number of messages replayed, excluding those that a concurrent call is replaying.</returns>
     public async Task<int> ReplayAsync(
         ParkedFilter filter,
         int limit,
@@ -123,7 +123,8 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
 
-        // What fails again at once gets a new position: without this bound it would go round and round.
+        // A message that fails again immediately gets a new position. Without this bound it would be replayed in a
+        // loop.
         var newest = await connection.ExecuteScalarAsync<long>(
             "select coalesce(max(position), 0) from parked_messages", null, cancellation);
         for (var replayed = 0; ;)
@@ -147,8 +148,8 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
         }
     }
 
-    /// <summary>Gives up one message that waits.</summary>
-    /// <returns>False if it does not wait, or there is none of this id.</returns>
+    /// <summary>Discards one parked message.</summary>
+    /// <returns>False if no message has this id or it is no longer parked.</returns>
     public async Task<bool> DiscardAsync(Guid id, string by, string reason, CancellationToken cancellation)
     {
         const string Sql = """
@@ -160,8 +161,8 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
         return await database.ExecuteAsync(Sql, new { id, by, reason, now = clock.GetUtcNow() }, cancellation) == 1;
     }
 
-    /// <summary>Gives up messages that wait, the oldest first.</summary>
-    /// <returns>How many.</returns>
+    /// <summary>Discards parked messages, oldest first.</summary>
+    /// <returns>The number of messages discarded.</returns>
     public async Task<int> DiscardAsync(
         ParkedFilter filter, int limit, string by, string reason, CancellationToken cancellation)
     {

@@ -9,8 +9,8 @@ using RabbitMQ.Client.Exceptions;
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
 /// <summary>
-/// Empties the error queues of this service into table <c>parked_messages</c>; a message is acknowledged once its row
-/// is committed. Also keeps the counts of health and metrics fresh.
+/// Drains this service's error queues into the table <c>parked_messages</c>, acknowledging each message after its row
+/// is committed. Also refreshes the counts for health checks and metrics.
 /// </summary>
 internal sealed partial class Parking(
     Broker broker,
@@ -29,7 +29,7 @@ internal sealed partial class Parking(
     private string? _reported;
 
     /// <summary>
-    /// Declares the queues before any consumer can need them. While the broker is down no consumer has a message: then
+    /// Declares the queues before any consumer can need them. If the broker is down, no consumer has a message, and
     /// they are declared when it is back.
     /// </summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
@@ -51,7 +51,7 @@ internal sealed partial class Parking(
         : Task.WhenAll(
             RepeatAsync(ParkUntilDisturbedAsync, stoppingToken), RepeatAsync(CountAsync, stoppingToken));
 
-    // Once, however often it is tried again.
+    // Logs a reason once, regardless of how often the operation is retried.
     private void Tell(string reason)
     {
         if (_reported != reason)
@@ -83,7 +83,7 @@ internal sealed partial class Parking(
 
     private async Task ParkUntilDisturbedAsync(CancellationToken stopping)
     {
-        // Again after each break: the broker may have come back without its data.
+        // Declared again after each interruption, because the broker may have restarted without its data.
         await queues.DeclareAsync(stopping);
         await using var channel = await broker.OpenChannelAsync(stopping);
         var disturbed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -109,7 +109,7 @@ internal sealed partial class Parking(
         await disturbed.Task.WaitAsync(stopping);
     }
 
-    // Held, not given back, while the database is down: giving back would come at once, again and again.
+    // While the database is down the message is held, because requeuing it would redeliver it in a tight loop.
     private async Task ParkAsync(
         IChannel channel, string errorQueue, BasicDeliverEventArgs delivery, CancellationToken stopping)
     {
@@ -119,7 +119,8 @@ internal sealed partial class Parking(
         {
             try
             {
-                // A bundle is never parked: one of its messages may be to blame, and each has its own inbox row.
+                // A bundle is split instead of parked: only one of its messages may be the cause, and each has its own
+                // inbox row.
                 if (!await bundles.TrySplitAsync(message.Queue, delivery.Body, stopping))
                 {
                     await parked.AddAsync(message, stopping);

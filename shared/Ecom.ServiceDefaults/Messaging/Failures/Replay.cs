@@ -2,12 +2,14 @@ using RabbitMQ.Client;
 
 namespace Ecom.ServiceDefaults.Messaging.Failures;
 
-/// <summary>Gives parked messages back to the queues that they came from.</summary>
+/// <summary>Returns parked messages to their original queues.</summary>
 internal sealed class Replay(Broker broker, ParkedMessages parked, ParkedCounts counts)
 {
-    /// <summary>Gives back one message, also one that was replayed or discarded before.</summary>
-    /// <returns>False if there is none of this id.</returns>
-    /// <exception cref="RabbitMQ.Client.Exceptions.PublishReturnException">Its queue is gone.</exception>
+    /// <summary>Replays one message, even if it was already replayed or discarded.</summary>
+    /// <returns>False if no message has this id.</returns>
+    /// <exception cref="RabbitMQ.Client.Exceptions.PublishReturnException">
+    /// The message's queue no longer exists.
+    /// </exception>
     public async Task<bool> OneAsync(Guid id, string by, CancellationToken cancellation)
     {
         await using var channel = await broker.OpenChannelAsync(cancellation);
@@ -16,9 +18,9 @@ internal sealed class Replay(Broker broker, ParkedMessages parked, ParkedCounts 
         return found;
     }
 
-    /// <summary>Gives back messages that wait, the oldest first.</summary>
-    /// <returns>How many.</returns>
-    /// <exception cref="RabbitMQ.Client.Exceptions.PublishReturnException">A queue is gone.</exception>
+    /// <summary>Replays parked messages, oldest first.</summary>
+    /// <returns>The number of messages replayed.</returns>
+    /// <exception cref="RabbitMQ.Client.Exceptions.PublishReturnException">A queue no longer exists.</exception>
     public async Task<int> ManyAsync(ParkedFilter filter, int limit, string by, CancellationToken cancellation)
     {
         await using var channel = await broker.OpenChannelAsync(cancellation);
@@ -28,7 +30,7 @@ internal sealed class Replay(Broker broker, ParkedMessages parked, ParkedCounts 
         return replayed;
     }
 
-    // To the queue itself: other subscribers of the message had no trouble with it.
+    // Published directly to the queue, because the message's other subscribers did not fail.
     private static async Task PublishAsync(IChannel channel, ParkedMessage row, CancellationToken cancellation) =>
         await channel.BasicPublishAsync(
             exchange: string.Empty,

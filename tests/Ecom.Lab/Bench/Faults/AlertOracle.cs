@@ -3,15 +3,15 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>Every alert raised once: in the service's list, and in the team's queue.</summary>
+/// <summary>Verifies that every alert was raised exactly once, in the service's list and in the team's queue.</summary>
 /// <param name="trial">The system.</param>
-/// <param name="findings">Takes what is wrong.</param>
+/// <param name="findings">Collects the violations.</param>
 internal sealed class AlertOracle(TrialSystem trial, Findings findings)
 {
     private const int Page = 500;
 
     /// <param name="raising">Payments whose decisions raise an alert.</param>
-    /// <param name="cancellation">Stops asking.</param>
+    /// <param name="cancellation">Cancels the check.</param>
     public async Task CheckAsync(HashSet<string> raising, CancellationToken cancellation)
     {
         await CheckAlertsAsync(raising, cancellation);
@@ -69,7 +69,7 @@ internal sealed class AlertOracle(TrialSystem trial, Findings findings)
         }
     }
 
-    // The team's queue may hold an event twice, but then under the same id and word for word.
+    // The team's queue may contain an event twice, but only with the same id and an identical body.
     private async Task CheckAlertQueueAsync(HashSet<string> raising, CancellationToken cancellation)
     {
         var bodies = new Dictionary<string, (string? MessageId, string Body)>();
@@ -87,7 +87,7 @@ internal sealed class AlertOracle(TrialSystem trial, Findings findings)
             var differs = (isRaised && message.MessageId != content["alertId"]!.GetValue<string>())
                 || (known.Body is not null && known != (message.MessageId, body));
             findings.Add(
-                Findings.AlertsDoubled, differs ? 1 : 0, () => $"alerts on {payment} under different ids or words");
+                Findings.AlertsDoubled, differs ? 1 : 0, () => $"alerts on {payment} under different ids or bodies");
         }
 
         var missing = raising.Count(payment => !bodies.ContainsKey(payment));

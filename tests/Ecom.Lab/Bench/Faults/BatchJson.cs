@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>A batch of events and its answer, as ingestion writes them.</summary>
+/// <summary>Serializes event batches and parses ingestion's responses.</summary>
 internal static class BatchJson
 {
     public static byte[] Body(IReadOnlyList<PlannedEvent> batch)
@@ -19,7 +19,7 @@ internal static class BatchJson
         return stream.ToArray();
     }
 
-    /// <summary>What the answer says of each event, in their order.</summary>
+    /// <summary>Reads the result of each event, in order.</summary>
     public static async Task<IReadOnlyList<Result>> ReadResultsAsync(
         HttpResponseMessage answer, CancellationToken cancellation) =>
         (await answer.Content.ReadFromJsonAsync<Answer>(cancellation))?.Results ?? [];
@@ -29,7 +29,7 @@ internal static class BatchJson
         public IReadOnlyList<Result> Results { get; init; } = [];
     }
 
-    /// <summary>What became of one event.</summary>
+    /// <summary>The result of one event.</summary>
     public sealed record Result
     {
         public required string Status { get; init; }

@@ -5,12 +5,11 @@ using System.Text.Json.Nodes;
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>
-/// Sends every bus message again, under its own id and in another order: A, B, A. Also sends what no consumer can
-/// read.
+/// Redelivers every bus message with its original id in a different order, such as A, B, A. Also sends poison messages.
 /// </summary>
 /// <param name="trial">The system.</param>
 /// <param name="copies">Copies of each message.</param>
-/// <param name="seed">Makes the order.</param>
+/// <param name="seed">The seed for shuffling.</param>
 internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyncDisposable
 {
     private const double Kept = 0.05;
@@ -24,10 +23,10 @@ internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyn
     /// <summary>Bus messages that were sent again.</summary>
     public int Messages => _messages.Count;
 
-    /// <summary>Kinds of poison that were sent; each goes to every queue of placed orders.</summary>
+    /// <summary>The number of poison messages sent. Each goes to every queue of placed orders.</summary>
     public int Poison { get; private set; }
 
-    /// <summary>Follows the log from a cursor until it is asked to stop, and then to its end.</summary>
+    /// <summary>Reads the log from a cursor until it is told to stop, and then on to its end.</summary>
     public async Task FollowAsync(string? cursor, Task stop, CancellationToken cancellation)
     {
         if (copies == 0)
@@ -55,7 +54,7 @@ internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyn
             }
         }
 
-        // Some come once more, long after everything.
+        // Redeliver some messages once more, long after the rest.
         await _publisher.PublishAsync(_kept, cancellation);
     }
 

@@ -2,17 +2,17 @@ using RabbitMQ.Client;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>A message as it lay in a queue.</summary>
+/// <summary>A message read from a queue.</summary>
 internal sealed record TappedMessage(string? MessageId, ReadOnlyMemory<byte> Body);
 
-/// <summary>Keeps what fraud announces, and empties queues at the end.</summary>
+/// <summary>Captures fraud's published decisions and drains queues at the end.</summary>
 internal static class BusTap
 {
     public const string Scored = "faults-payment-scored";
     public const string Alerts = "fraud-alerts";
     private const string ScoredExchange = "Ecom.Contracts.Fraud:PaymentScored";
 
-    /// <summary>Makes the queue that keeps every announced decision.</summary>
+    /// <summary>Declares the queue that captures every published decision.</summary>
     public static async Task PrepareAsync(Uri broker, CancellationToken cancellation)
     {
         await using var connection = await ConnectAsync(broker, cancellation);
@@ -29,7 +29,7 @@ internal static class BusTap
         await channel.QueueBindAsync(Scored, ScoredExchange, string.Empty, cancellationToken: cancellation);
     }
 
-    /// <summary>Takes everything out of a queue.</summary>
+    /// <summary>Removes and returns all messages of a queue.</summary>
     public static async Task<IReadOnlyList<TappedMessage>> EmptyAsync(
         Uri broker, string queue, CancellationToken cancellation)
     {

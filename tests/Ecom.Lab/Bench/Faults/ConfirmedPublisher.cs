@@ -3,10 +3,10 @@ using RabbitMQ.Client.Exceptions;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>A message as it goes to an exchange.</summary>
+/// <summary>A message to publish to an exchange.</summary>
 internal sealed record BusMessage(Guid MessageId, string Exchange, ReadOnlyMemory<byte> Body);
 
-/// <summary>Publishes to a system's broker until it confirms, also across its restarts.</summary>
+/// <summary>Publishes to a system's broker and retries until it confirms, even across broker restarts.</summary>
 internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
 {
     private const int AtOnce = 64;
@@ -15,7 +15,7 @@ internal sealed class ConfirmedPublisher(TrialSystem trial) : IAsyncDisposable
     private IConnection? _connection;
     private IChannel? _channel;
 
-    // What the broker did not confirm is sent once more: one copy too many does no harm.
+    // Unconfirmed messages are sent again, because an extra copy is harmless.
     public async Task PublishAsync(IReadOnlyList<BusMessage> messages, CancellationToken cancellation)
     {
         foreach (var chunk in messages.Chunk(AtOnce))

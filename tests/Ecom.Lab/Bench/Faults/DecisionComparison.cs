@@ -1,9 +1,11 @@
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>What a broken system decided, compared with an intact one on the same stream.</summary>
+/// <summary>
+/// Compares the decisions of a system with injected faults with those of a clean run on the same stream.
+/// </summary>
 internal sealed record DecisionComparison
 {
-    /// <summary>The largest share of decisions that may be others without saying that they are degraded.</summary>
+    /// <summary>The maximum share of decisions that may differ without being marked as degraded.</summary>
     public const double MostChanged = 0.001;
 
     private const int Examples = 6;
@@ -11,22 +13,22 @@ internal sealed record DecisionComparison
     /// <summary>Payments that both decided.</summary>
     public required int Payments { get; init; }
 
-    /// <summary>Of them, how many were decided otherwise.</summary>
+    /// <summary>The number of these payments with a different decision.</summary>
     public required int Changed { get; init; }
 
-    /// <summary>Of these, how many say that counters were not whole, as while Redis is rebuilt.</summary>
+    /// <summary>The number of differing decisions marked as degraded, as during a Redis rebuild.</summary>
     public required int Degraded { get; init; }
 
-    /// <summary>Some of those decided otherwise, in words; those that are not degraded first.</summary>
+    /// <summary>Descriptions of some differing decisions, with those that are not degraded first.</summary>
     public required IReadOnlyList<string> Lines { get; init; }
 
-    /// <summary>How many may be decided otherwise.</summary>
+    /// <summary>The maximum number of differing decisions that are not degraded.</summary>
     public int Most => (int)(MostChanged * Payments);
 
-    /// <summary>False also if there was nothing to compare.</summary>
+    /// <summary>Whether the differences are within the limit. False if there was nothing to compare.</summary>
     public bool IsClose => Payments > 0 && Changed - Degraded <= Most;
 
-    /// <summary>Compares by payment; questions of probes are left out.</summary>
+    /// <summary>Compares decisions by payment, excluding probe requests.</summary>
     public static DecisionComparison Of(
         IReadOnlyList<StoredDecision> broken, IReadOnlyList<StoredDecision> clean)
     {

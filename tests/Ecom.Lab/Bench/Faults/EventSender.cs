@@ -5,7 +5,7 @@ using Ecom.Cli.Demo;
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>
-/// Sends events on a schedule, whatever the system does; each request again and again until it is answered.
+/// Sends events on a fixed schedule regardless of the system's state, and retries each request until it succeeds.
 /// </summary>
 internal sealed class EventSender : IDisposable
 {
@@ -28,10 +28,10 @@ internal sealed class EventSender : IDisposable
         _http.DefaultRequestHeaders.Add("X-Api-Key", trial.SenderKey);
     }
 
-    /// <summary>Offers batches at a rate, open loop, and returns when the last is answered.</summary>
+    /// <summary>Sends batches at a fixed rate (open loop) and returns when the last has succeeded.</summary>
     /// <param name="batches">The requests.</param>
     /// <param name="rate">Events a second.</param>
-    /// <param name="cancellation">Gives up what is not answered.</param>
+    /// <param name="cancellation">Abandons pending requests.</param>
     public async Task OfferAsync(
         IReadOnlyList<IReadOnlyList<PlannedEvent>> batches, int rate, CancellationToken cancellation)
     {
@@ -54,7 +54,7 @@ internal sealed class EventSender : IDisposable
         await Task.WhenAll(requests);
     }
 
-    /// <summary>One request, until it is answered.</summary>
+    /// <summary>Sends one request and retries until it succeeds.</summary>
     public async Task SendAsync(IReadOnlyList<PlannedEvent> batch, CancellationToken cancellation)
     {
         foreach (var planned in batch)

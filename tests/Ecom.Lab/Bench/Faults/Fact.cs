@@ -1,6 +1,6 @@
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>What an event of the stream is about.</summary>
+/// <summary>The kind of an event in the stream.</summary>
 internal enum FactKind
 {
     /// <summary>Accepted, and counted nowhere.</summary>
@@ -18,10 +18,10 @@ internal enum FactKind
 /// <summary>A line of an order.</summary>
 /// <param name="Product">Product id.</param>
 /// <param name="Quantity">Units.</param>
-/// <param name="Price">Minor units for one.</param>
+/// <param name="Price">The unit price in minor units.</param>
 internal readonly record struct FactLine(string Product, int Quantity, long Price);
 
-/// <summary>What is true once an event was accepted: what services must have counted, once.</summary>
+/// <summary>The effect of an accepted event, which the services must count exactly once.</summary>
 internal sealed record Fact
 {
     public required FactKind Kind { get; init; }
@@ -33,7 +33,7 @@ internal sealed record Fact
     /// <summary>Number of the order, refund or payment.</summary>
     public string? Reference { get; init; }
 
-    /// <summary>Number of the order that a refund is of.</summary>
+    /// <summary>The number of the refunded order.</summary>
     public string? Order { get; init; }
 
     public IReadOnlyList<FactLine> Lines { get; init; } = [];
@@ -45,15 +45,15 @@ internal sealed record Fact
 
     public string? Device { get; init; }
 
-    /// <summary>Sent by a robot: kept, and counted nowhere.</summary>
+    /// <summary>Whether a bot sent the event, so that it is stored but not counted.</summary>
     public bool Robot { get; init; }
 
-    /// <summary>History: counts, and raises nothing.</summary>
+    /// <summary>Whether the event is backfill, which is counted but raises no alert.</summary>
     public bool Backfill { get; init; }
 }
 
-/// <summary>An event as it is sent, with what it means.</summary>
+/// <summary>A serialized event and its expected effect.</summary>
 /// <param name="MessageId">The sender's id.</param>
 /// <param name="Json">The event's bytes; the same on every attempt.</param>
-/// <param name="Fact">What it makes true; null for one that must be rejected.</param>
+/// <param name="Fact">The expected effect; null if the event must be rejected.</param>
 internal sealed record PlannedEvent(string MessageId, ReadOnlyMemory<byte> Json, Fact? Fact);

@@ -1,6 +1,6 @@
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>How one sees that the system serves again after a fault.</summary>
+/// <summary>The check that shows that the system serves again after a fault.</summary>
 internal enum Proof
 {
     /// <summary>An event is accepted.</summary>
@@ -9,17 +9,17 @@ internal enum Proof
     /// <summary>A new event becomes a feature.</summary>
     Features,
 
-    /// <summary>The service that was killed is ready and answers.</summary>
+    /// <summary>The killed service is ready and responds.</summary>
     Answers,
 
-    /// <summary>Features and fraud decisions are answered, degraded or not.</summary>
+    /// <summary>Feature reads and fraud decisions succeed, even if degraded.</summary>
     Reads,
 }
 
-/// <summary>Something that is killed (-9) and started again.</summary>
-/// <param name="Name">What it is called on the command line.</param>
+/// <summary>A process that is killed with SIGKILL and restarted.</summary>
+/// <param name="Name">Its name on the command line.</param>
 /// <param name="Process">Name of its process.</param>
-/// <param name="Proof">When it counts as over.</param>
+/// <param name="Proof">The check for recovery.</param>
 internal sealed record Fault(string Name, string Process, Proof Proof)
 {
     public const string Redis = "redis";
@@ -40,28 +40,30 @@ internal sealed record Fault(string Name, string Process, Proof Proof)
         new(Redis, "redis", Proof.Reads),
     ];
 
-    /// <summary>What the service is asked; null: fraud is asked for a decision.</summary>
+    /// <summary>The path to probe; null to request a fraud decision.</summary>
     public string? Path { get; init; }
 
-    /// <summary>Whether its data goes with it.</summary>
+    /// <summary>Whether its data is deleted too.</summary>
     public bool LosesData => Name == Redis;
 }
 
-/// <summary>What a fault came to.</summary>
+/// <summary>The outcome of a fault.</summary>
 internal sealed record FaultOutcome
 {
     public required string Fault { get; init; }
 
-    /// <summary>From the kill until the proof; the limit of the wait if it never came.</summary>
+    /// <summary>The seconds from the kill until the recovery check passed; the timeout if it never did.</summary>
     public required double Seconds { get; init; }
 
     /// <summary>From the kill until every service was ready and nothing was degraded.</summary>
     public required double WholeSeconds { get; init; }
 
-    /// <summary>Why it does not count as over; null if it does.</summary>
+    /// <summary>The reason why recovery failed; null if it succeeded.</summary>
     public string? Failure { get; init; }
 
-    /// <summary>One for each fault: the median times of its rounds, and a failure if any round had one.</summary>
+    /// <summary>
+    /// Returns one outcome per fault, with the median times of its rounds and the first failure of any round.
+    /// </summary>
     public static IReadOnlyList<FaultOutcome> MediansOf(IEnumerable<FaultOutcome> outcomes) =>
     [
         .. outcomes.GroupBy(outcome => outcome.Fault).Select(rounds => new FaultOutcome

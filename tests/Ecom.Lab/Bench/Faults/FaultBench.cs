@@ -5,11 +5,11 @@ using Ecom.Cli.Services;
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>
-/// Breaks the system under load, part by part, and recounts afterwards: nothing accepted is lost, nothing counts twice.
+/// Kills each component of a system under load, then verifies that no accepted event was lost or counted twice.
 /// </summary>
 /// <remarks>
-/// The stream is cut into one part for each fault and one before them. A fault happens while its part is under way; the
-/// next part begins when the fault is over and little is waiting, so that each recovery is measured by itself.
+/// The stream is split into one part per fault and one initial part. Each fault is injected during its part. The next
+/// part starts when the system has recovered and the backlog is small, so that each recovery is measured separately.
 /// </remarks>
 internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
 {
@@ -23,13 +23,13 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         Math.Max(90, options.MostSeconds)
         + ((options.History + ((double)options.Events * options.Rounds)) / SlowestRebuildPerSecond));
 
-    /// <summary>When the stream begins, by its own time.</summary>
+    /// <summary>The event time at which the stream starts.</summary>
     public DateTimeOffset Start { get; init; } = clock.GetUtcNow();
 
     /// <summary>
-    /// Brings a system up, breaks it, recounts, and takes it down again; then, if asked, another that is not broken.
+    /// Starts a system, injects the faults, verifies it and removes it. Optionally repeats the run without faults.
     /// </summary>
-    /// <exception cref="SetupException">The system does not start, or does not come to rest.</exception>
+    /// <exception cref="SetupException">The system does not start or does not become idle.</exception>
     public async Task<FaultReport> RunAsync(Action<string> report, CancellationToken cancellation)
     {
         var broken = await RunOnceAsync(report, cancellation);
@@ -122,7 +122,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         };
     }
 
-    // Of the run that is broken: what a clean one wrote says little.
+    // Keep only the logs of the run with faults.
     private void KeepLogs(TrialSystem trial)
     {
         if (options.Faults.Count > 0)
@@ -159,7 +159,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         await starting;
         var wholeness = new Wholeness(trial.Client, "c-1", clock);
         var whole = await MeasureAsync(watch, wholeness.WaitAsync, cancellation) - Wholeness.Stable.TotalSeconds;
-        report($"{fault.Name}: {(whole is null ? "is not whole" : $"whole after {whole:N1} s")}");
+        report($"{fault.Name}: {(whole is null ? "is not recovered" : $"recovered after {whole:N1} s")}");
         await load;
         return new FaultOutcome
         {
@@ -172,7 +172,7 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         };
     }
 
-    // Null if it did not come in time.
+    // Returns null on timeout.
     private async Task<double?> MeasureAsync(
         Stopwatch watch, Func<CancellationToken, Task> wait, CancellationToken cancellation)
     {

@@ -1,6 +1,6 @@
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>What a run of faults came to.</summary>
+/// <summary>The result of a fault injection run.</summary>
 internal sealed record FaultReport
 {
     public required IReadOnlyList<FaultOutcome> Faults { get; init; }
@@ -11,7 +11,7 @@ internal sealed record FaultReport
 
     public required int Rejected { get; init; }
 
-    /// <summary>Requests that got no answer at first.</summary>
+    /// <summary>The number of retried requests.</summary>
     public required int Retries { get; init; }
 
     /// <summary>Bus messages that were delivered several times.</summary>
@@ -19,10 +19,10 @@ internal sealed record FaultReport
 
     public required double Seconds { get; init; }
 
-    /// <summary>All of them, those on probes' questions too.</summary>
+    /// <summary>All decisions, including those on probe requests.</summary>
     public required IReadOnlyList<StoredDecision> Decisions { get; init; }
 
-    /// <summary>Null if no clean run was asked for.</summary>
+    /// <summary>The comparison with a clean run; null if none was requested.</summary>
     public DecisionComparison? Comparison { get; init; }
 
     public bool IsClean =>

@@ -2,7 +2,7 @@ using Ecom.Cli.Verify;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>What does not agree with the recount, by column of the report.</summary>
+/// <summary>Counts the discrepancies found by the recount, by report column.</summary>
 internal sealed class Findings
 {
     public const string Unanswered = "unanswered";
@@ -35,10 +35,10 @@ internal sealed class Findings
 
     public IReadOnlyDictionary<string, long> Counts => _counts;
 
-    /// <summary>Some of what was found, in words.</summary>
+    /// <summary>Descriptions of some discrepancies.</summary>
     public IReadOnlyList<string> Lines => _examples;
 
-    /// <summary>Answers that were compared with the raw log.</summary>
+    /// <summary>The number of values compared with the raw log.</summary>
     public long Recounted { get; private set; }
 
     public bool IsClean => _counts.Values.All(count => count == 0);
@@ -57,7 +57,7 @@ internal sealed class Findings
         }
     }
 
-    /// <summary>What services say of the raw log.</summary>
+    /// <summary>Adds the result of comparing the services with the raw log.</summary>
     public void Add(VerificationResult result)
     {
         Recounted += result.Compared;

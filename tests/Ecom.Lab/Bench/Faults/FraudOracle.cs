@@ -3,10 +3,10 @@ using System.Text.Json.Nodes;
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>
-/// Every payment decided once and for a reason that is stored; every alert raised once.
+/// Verifies that every payment has exactly one reproducible decision and that every alert was raised once.
 /// </summary>
 /// <param name="trial">The system.</param>
-/// <param name="history">What it held before.</param>
+/// <param name="history">The data that it held before the run.</param>
 /// <param name="payments">Numbers of all payments that were accepted since.</param>
 internal sealed class FraudOracle(TrialSystem trial, TrialHistory history, IReadOnlySet<string> payments)
 {

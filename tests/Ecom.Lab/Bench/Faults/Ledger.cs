@@ -3,23 +3,23 @@ using Ecom.Import.Sending;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>What the system promised: its answers to every event, of every attempt.</summary>
+/// <summary>Records the system's responses to every attempt of every event.</summary>
 internal sealed class Ledger
 {
     private readonly ConcurrentDictionary<string, Entry> _entries = new();
     private int _contradictions;
     private int _retries;
 
-    /// <summary>Requests that got no answer, or were asked to try again.</summary>
+    /// <summary>The number of requests that failed and were retried.</summary>
     public int Retries => _retries;
 
-    /// <summary>Events to which the system gave two different answers.</summary>
+    /// <summary>The number of responses that gave an event a different id from before.</summary>
     public int Contradictions => _contradictions;
 
-    /// <summary>Events that were never answered.</summary>
+    /// <summary>The number of events without a response.</summary>
     public int Unanswered => _entries.Values.Count(entry => entry.EventId is null && !entry.Rejected);
 
-    /// <summary>Good events that were refused and bad ones that were not.</summary>
+    /// <summary>The number of valid events that were rejected and invalid events that were accepted.</summary>
     public int Misjudged => _entries.Values.Count(entry =>
         entry.Rejected ? entry.Fact is not null : entry is { Fact: null, EventId: not null });
 
@@ -27,11 +27,11 @@ internal sealed class Ledger
 
     public int Sent => _entries.Count;
 
-    /// <summary>The system's own ids of all events that it said are on disk.</summary>
+    /// <summary>The server-assigned ids of all events confirmed as stored.</summary>
     public IReadOnlySet<Guid> Promised =>
         _entries.Values.Select(entry => entry.EventId).OfType<Guid>().ToHashSet();
 
-    /// <summary>What is true by these answers.</summary>
+    /// <summary>The expected effects of the accepted events.</summary>
     public IEnumerable<Fact> Facts =>
         _entries.Values.Where(entry => entry.EventId is not null).Select(entry => entry.Fact).OfType<Fact>();
 

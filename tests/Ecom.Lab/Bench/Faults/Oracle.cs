@@ -3,18 +3,18 @@ using Ecom.Cli.Verify;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>Compares what the system promised with what its services say in the end.</summary>
+/// <summary>Compares the events that the system confirmed with the final state of its services.</summary>
 internal sealed class Oracle(TrialSystem trial, TrialHistory history, Ledger ledger, TimeProvider clock)
 {
-    /// <summary>Compares the log with the promises, and the services with the log.</summary>
+    /// <summary>Compares the log with the confirmed events, and the services with the log.</summary>
     /// <param name="report">Called with each part.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="cancellation">Cancels the check.</param>
     public async Task<Findings> CheckAsync(Action<string> report, CancellationToken cancellation)
     {
         report("oracle: the raw log");
         var findings = new Findings();
-        findings.Add(Findings.Unanswered, ledger.Unanswered, () => $"{ledger.Unanswered} events got no answer");
-        findings.Add(Findings.Misjudged, ledger.Misjudged, () => $"{ledger.Misjudged} events were judged wrongly");
+        findings.Add(Findings.Unanswered, ledger.Unanswered, () => $"{ledger.Unanswered} events got no response");
+        findings.Add(Findings.Misjudged, ledger.Misjudged, () => $"{ledger.Misjudged} events had the wrong status");
         findings.Add(
             Findings.Doubled, ledger.Contradictions, () => $"{ledger.Contradictions} events have two ids");
         await CheckLogAsync(findings, cancellation);

@@ -2,7 +2,7 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>Poison must be parked, everything else must not.</summary>
+/// <summary>Verifies that poison messages, and only those, are parked.</summary>
 internal static class ParkedMessages
 {
     private const int MaxPolls = 120;

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>Asks the system whether it serves, as its users would see it.</summary>
+/// <summary>Probes whether the system serves requests, as a user would.</summary>
 internal sealed class Probes(TrialSystem trial, EventSender sender, TimeProvider clock)
 {
     /// <summary>Start of the ids that probes use.</summary>
@@ -12,7 +12,7 @@ internal sealed class Probes(TrialSystem trial, EventSender sender, TimeProvider
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(100);
     private int _number;
 
-    /// <summary>Waits until a fault is over.</summary>
+    /// <summary>Waits until the system has recovered from a fault.</summary>
     public Task WaitAsync(Fault fault, CancellationToken cancellation) => fault.Proof switch
     {
         Proof.Accepts => SendAsync(cancellation),
@@ -29,7 +29,7 @@ internal sealed class Probes(TrialSystem trial, EventSender sender, TimeProvider
             cancellation),
     };
 
-    // The console answers with a page.
+    // The console returns no JSON, so being ready is enough.
     private async Task<bool> AnswersAsync(Fault fault, string path, CancellationToken cancellation) =>
         path == "/health/live" || await trial.Client.TryGetAsync(fault.Process, path, cancellation) is not null;
 

@@ -5,12 +5,12 @@ using System.Text.Json.Serialization;
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>
-/// A seeded shop: views, carts, orders, payments, cancellations, refunds, disputes of customers and strangers; late,
-/// out of order, repeated and faulty ones among them.
+/// A seeded event stream of views, carts, orders, payments, cancellations, refunds and disputes by customers and
+/// anonymous visitors. It includes late, out-of-order, repeated and invalid events.
 /// </summary>
 /// <param name="seed">The same seed gives the same stream.</param>
-/// <param name="events">How many there will be; the number of customers follows from it.</param>
-/// <param name="rate">Events a second of the stream's own time.</param>
+/// <param name="events">The expected number of events, which determines the number of customers.</param>
+/// <param name="rate">Events per second of event time.</param>
 /// <param name="start">Time of the first.</param>
 internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset start)
 {
@@ -29,7 +29,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
     private int _index;
     private int _number;
 
-    /// <summary>The next events; an endless stream.</summary>
+    /// <summary>Returns the next events of the endless stream.</summary>
     public IReadOnlyList<PlannedEvent> Take(int count) =>
         [.. Enumerable.Range(0, count).Select(_ => Next())];
 
@@ -210,7 +210,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
         _waiting.Add((due, ++_number), draft);
     }
 
-    // Most are of this instant, some are out of order, a few come days late.
+    // Most events are current, some are out of order, and a few are days late.
     private DateTimeOffset At()
     {
         var now = start.AddSeconds((double)_index / rate);
@@ -262,7 +262,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
         return new PlannedEvent(id, JsonSerializer.SerializeToUtf8Bytes(faulty), null);
     }
 
-    // Each device has an address of its own: else everybody would be suspicious.
+    // Each device has its own IP address, or every customer would look suspicious.
     private static string Address(string device)
     {
         var number = int.Parse(device.AsSpan(device.IndexOf('-') + 1), CultureInfo.InvariantCulture);
@@ -273,7 +273,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
 
     private Draft Any(List<Draft> drafts) => drafts[_random.Next(drafts.Count)];
 
-    // What is drawn before it is sent; one with a time of its own is the same whenever it is sent again.
+    // An event before serialization. One with a fixed time is identical whenever it is resent.
     private sealed record Draft(string Type, string? Name, Fact Fact, object? Properties)
     {
         public DateTimeOffset? At { get; init; }

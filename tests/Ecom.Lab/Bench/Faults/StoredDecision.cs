@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>What was decided on a payment, as fraud judges it again from what it stored.</summary>
+/// <summary>A stored decision, as fraud re-evaluates it from its stored inputs.</summary>
 internal sealed record StoredDecision
 {
     public required string PaymentId { get; init; }
@@ -11,16 +11,16 @@ internal sealed record StoredDecision
 
     public required bool Backfill { get; init; }
 
-    /// <summary>Decided while counters were not whole.</summary>
+    /// <summary>Whether it was made while the counters were incomplete.</summary>
     public required bool Degraded { get; init; }
 
-    /// <summary>Null if no model was asked.</summary>
+    /// <summary>The model version; null if no model was used.</summary>
     public required int? ModelVersion { get; init; }
 
     /// <summary>Whether it follows from the stored vector; null if that is unknown.</summary>
     public required bool? Same { get; init; }
 
-    /// <summary>All decisions, page by page; more than one on a payment if there are more.</summary>
+    /// <summary>Reads all pages of decisions, including any duplicates for a payment.</summary>
     public static async Task<IReadOnlyList<StoredDecision>> ReadAllAsync(
         TrialSystem trial, CancellationToken cancellation)
     {

@@ -1,11 +1,13 @@
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>What a system held before a trial, and so is not in the trial's ledger.</summary>
+/// <summary>The data that a system held before a trial, which is not in the trial's ledger.</summary>
 /// <param name="Cursor">Where it ends in the log; null if there is none.</param>
 /// <param name="Payments">Payments that were decided.</param>
 internal sealed record TrialHistory(string? Cursor, IReadOnlySet<string> Payments)
 {
-    /// <summary>Sends at least that many events of a shop's mix, and waits until every service has them.</summary>
+    /// <summary>
+    /// Sends at least the given number of typical shop events and waits until every service has processed them.
+    /// </summary>
     public static async Task<TrialHistory> FillAsync(
         TrialSystem trial, int events, Action<string> report, CancellationToken cancellation)
     {

@@ -12,13 +12,13 @@ using RabbitMQ.Client;
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>
-/// A model of fraud for a trial, learnt from chance: what it says is worth nothing, but it says something else of every
-/// payment, and all of it must follow from the stored vector.
+/// A fraud model for a trial, trained on random data. Its scores are meaningless, but they vary by payment and must be
+/// reproducible from the stored vector.
 /// </summary>
-/// <param name="instance">A system of no other use: its versions are no longer those of training.</param>
+/// <param name="instance">A disposable system, because its model versions no longer match training's.</param>
 /// <param name="broker">Its broker.</param>
-/// <param name="client">Asks its services.</param>
-/// <param name="clock">Tells since when it is promoted.</param>
+/// <param name="client">Calls its services.</param>
+/// <param name="clock">Provides the promotion time.</param>
 internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemClient client, TimeProvider clock)
 {
     private const int Version = 1;
@@ -26,7 +26,7 @@ internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemC
     private const double Frauds = 0.02;
     private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Lays the model down where the service keeps models, promotes it and waits until it serves.</summary>
+    /// <summary>Writes the model to fraud's storage, promotes it and waits until it serves.</summary>
     public async Task ServeAsync(FraudModel model, CancellationToken cancellation)
     {
         using var file = new MemoryStream();
@@ -69,7 +69,9 @@ internal sealed class TrialModel(InstanceDirectory instance, Uri broker, SystemC
         return Make(rows, trees, new PlattCalibration(1, 0), labels, now);
     }
 
-    /// <summary>A model that no drift suspends: what is sent is other than what it learnt from.</summary>
+    /// <summary>
+    /// Creates a model that drift detection never suspends, since the traffic differs from its training data.
+    /// </summary>
     public static FraudModel Make(
         float[] rows, TreeEnsemble trees, PlattCalibration calibration, bool[] labels, DateTimeOffset now)
     {

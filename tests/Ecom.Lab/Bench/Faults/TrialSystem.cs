@@ -7,7 +7,7 @@ using Npgsql;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>A whole system of the run's own, which it may break; nobody else's is touched.</summary>
+/// <summary>A complete private system that a run may break without affecting any other.</summary>
 internal sealed class TrialSystem : IDisposable
 {
     private const string InboxSwitch = "ECOM_TEST_INBOX_OFF";
@@ -25,7 +25,7 @@ internal sealed class TrialSystem : IDisposable
 
     public InstanceDirectory Instance { get; }
 
-    /// <summary>Asks with the administrator's key and takes no refusal.</summary>
+    /// <summary>A client with the administrator key.</summary>
     public SystemClient Client { get; }
 
     public Uri Broker => new RabbitMqServer(Instance, management: false).Address;
@@ -36,8 +36,8 @@ internal sealed class TrialSystem : IDisposable
     /// <summary>Where the load is sent.</summary>
     public IngestionTarget Target => new(Client.Address("ingestion"), SenderKey);
 
-    /// <summary>A client with another key, which says what it refuses.</summary>
-    /// <param name="name">Of the key.</param>
+    /// <summary>Creates an HTTP client with another API key.</summary>
+    /// <param name="name">The client name of the key.</param>
     public HttpClient ConnectAs(string name)
     {
         var http = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });
@@ -45,7 +45,7 @@ internal sealed class TrialSystem : IDisposable
         return http;
     }
 
-    /// <summary>Deletes what an earlier run left, unless it is resumed, and brings everything up.</summary>
+    /// <summary>Deletes the system of an earlier run, unless it is resumed, and starts everything.</summary>
     public static async Task<TrialSystem> StartAsync(
         FaultOptions options, Action<string> report, CancellationToken cancellation)
     {
@@ -72,7 +72,7 @@ internal sealed class TrialSystem : IDisposable
         return new TrialSystem(instance, system);
     }
 
-    /// <summary>Starts all services again, with these variables instead of those they had.</summary>
+    /// <summary>Restarts all services with these variables instead of their previous ones.</summary>
     public Task RestartWithAsync(IReadOnlyDictionary<string, string> variables, CancellationToken cancellation) =>
         _system.UpAsync(With(variables), _ => { }, cancellation);
 
@@ -92,15 +92,15 @@ internal sealed class TrialSystem : IDisposable
         }
     }
 
-    /// <summary>Ends a server or service, with all its processes, as a crash would.</summary>
+    /// <summary>Kills a server or service and all its processes, as in a crash.</summary>
     public Task KillAsync(string name, CancellationToken cancellation) =>
         Instance.Processes.StopAsync(name, OwnProcesses.Kill, TimeSpan.Zero, cancellation);
 
-    /// <summary>Starts one that was killed, as ./ecom up does.</summary>
+    /// <summary>Restarts a killed server or service as ./ecom up does.</summary>
     public Task StartAgainAsync(string name, CancellationToken cancellation) =>
         _system.StartAgainAsync(name, cancellation);
 
-    /// <summary>Deletes what Redis has on disk. It must not run.</summary>
+    /// <summary>Deletes the Redis data on disk. Redis must be stopped.</summary>
     public void LoseRedis()
     {
         var folder = Path.Combine(Instance.Root, RedisServer.Name);
@@ -118,7 +118,7 @@ internal sealed class TrialSystem : IDisposable
         }
     }
 
-    /// <summary>A connection of the database's administrator: the oracle looks where no API does.</summary>
+    /// <summary>Opens an administrator connection, so that the oracle can read data that no API exposes.</summary>
     public async Task<NpgsqlConnection> OpenDatabaseAsync(CancellationToken cancellation)
     {
         var settings = new NpgsqlConnectionStringBuilder(
@@ -132,8 +132,8 @@ internal sealed class TrialSystem : IDisposable
         return connection;
     }
 
-    /// <summary>Asks until there is an answer.</summary>
-    /// <exception cref="SetupException">None within a minute.</exception>
+    /// <summary>Sends a GET request and retries until it succeeds.</summary>
+    /// <exception cref="SetupException">It did not succeed within a minute.</exception>
     public async Task<JsonNode> GetAsync(string service, string path, CancellationToken cancellation)
     {
         for (var attempt = 0; attempt < 120; attempt++)

@@ -3,10 +3,10 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Bench.Faults;
 
-/// <summary>What is under way, by outbox and queue: tells which part does not move.</summary>
+/// <summary>Describes the messages in flight by outbox and queue, to show which part is stuck.</summary>
 internal static class Waiting
 {
-    /// <summary>In words, for example "fraud-order-placed 12 (8 consumers)"; empty if nothing waits.</summary>
+    /// <summary>Returns a text such as "fraud-order-placed 12 (8 consumers)"; empty if nothing is waiting.</summary>
     public static async Task<string> DescribeAsync(TrialSystem trial, CancellationToken cancellation)
     {
         var parts = await Task.WhenAll(ServiceDefinition.All.Select(async service =>

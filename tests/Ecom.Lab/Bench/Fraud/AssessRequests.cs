@@ -4,7 +4,7 @@ using Ecom.Contracts.Payments;
 
 namespace Ecom.Lab.Bench.Fraud;
 
-/// <summary>Asks for decisions over kept connections, as a checkout does.</summary>
+/// <summary>Sends assessment requests over persistent connections, as a checkout does.</summary>
 internal sealed class AssessRequests : IDisposable
 {
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
@@ -20,7 +20,7 @@ internal sealed class AssessRequests : IDisposable
     private AssessRequests(Uri address, string key, HttpLane[] lanes) =>
         (_address, _key, _lanes) = (address, key, lanes);
 
-    /// <summary>Decisions that were answered.</summary>
+    /// <summary>The number of responses received.</summary>
     public long Answers => Interlocked.Read(ref _answers);
 
     public static async Task<AssessRequests> OpenAsync(
@@ -35,7 +35,7 @@ internal sealed class AssessRequests : IDisposable
         return new AssessRequests(address, key, connections);
     }
 
-    /// <summary>Asks at a rate.</summary>
+    /// <summary>Sends requests at a fixed rate.</summary>
     public Task<LoadRun> RunAsync(
         PaymentStream stream,
         char part,
@@ -49,7 +49,7 @@ internal sealed class AssessRequests : IDisposable
                 AskAsync(lane, stream.Next(part, number, TimeProvider.System.GetUtcNow()), stopped),
             cancellation);
 
-    /// <summary>Asks for one decision on one connection.</summary>
+    /// <summary>Requests one decision on one connection.</summary>
     public async Task AskAsync(int lane, PaymentAttempted payment, CancellationToken cancellation)
     {
         await _lanes[lane].AskAsync(HttpLane.Post(_address, "/v1/assess", _key, BodyOf(payment)), cancellation);

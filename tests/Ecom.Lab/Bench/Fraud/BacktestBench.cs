@@ -10,8 +10,8 @@ using Ecom.Lab.Bench.Faults;
 namespace Ecom.Lab.Bench.Fraud;
 
 /// <summary>
-/// A version of a rule over stored decisions, as a fraud team asks for it, in a system of its own that is deleted
-/// afterwards: some thousand payments are decided, and their rows copied to as many as wanted, each with a label.
+/// Benchmarks the back-test of a rule version over stored decisions, in a temporary system. A few thousand payments are
+/// decided, then their rows are copied to the requested count and labelled.
 /// </summary>
 internal sealed class BacktestBench
 {

@@ -6,14 +6,14 @@ using Ecom.Cli.Demo;
 namespace Ecom.Lab.Bench.Fraud;
 
 /// <summary>
-/// Activates as many rules as a benchmark promises, besides those of the shop: rules of two or three conditions
-/// that hold for nobody. Taken out again when it ends.
+/// Adds rules to the shop's own until a benchmark's required number is active. They have up to three conditions, never
+/// match, and are retired on disposal.
 /// </summary>
 internal sealed class BenchRules(SystemClient client, string run) : IAsyncDisposable
 {
     private const string Service = "fraud";
 
-    // Replicas look for changed rules each second.
+    // Replicas poll for changed rules every second.
     private static readonly TimeSpan _untilFollowed = TimeSpan.FromSeconds(2);
 
     private static readonly string[] _features =
@@ -25,7 +25,7 @@ internal sealed class BenchRules(SystemClient client, string run) : IAsyncDispos
     private readonly List<string> _paths = [];
 
     /// <summary>Conditions like those of a shop's rules, with thresholds that no payment reaches.</summary>
-    /// <param name="count">How many.</param>
+    /// <param name="count">The number of conditions.</param>
     public static IEnumerable<string> Conditions(int count) => Enumerable.Range(0, count).Select(number =>
     {
         var (one, other) = (_features[number % _features.Length], _features[(number * 3 + 1) % _features.Length]);
@@ -39,10 +39,10 @@ internal sealed class BenchRules(SystemClient client, string run) : IAsyncDispos
         };
     });
 
-    /// <summary>Fills up the rules in force and waits until every replica follows them.</summary>
-    /// <param name="wanted">Rules in force.</param>
+    /// <summary>Activates the missing number of rules and waits until every replica has loaded them.</summary>
+    /// <param name="wanted">The required number of active rules.</param>
     /// <param name="author">A client that may write rules; the administrator approves them.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public async Task StartAsync(int wanted, HttpClient author, CancellationToken cancellation)
     {
         var now = await client.GetAsync(Service, "/v1/rules", cancellation);
@@ -57,7 +57,7 @@ internal sealed class BenchRules(SystemClient client, string run) : IAsyncDispos
             if (!drafted.IsSuccessStatusCode)
             {
                 throw new SetupException(
-                    $"The rule '{condition}' is refused: {await drafted.Content.ReadAsStringAsync(cancellation)}");
+                    $"The rule '{condition}' is rejected: {await drafted.Content.ReadAsStringAsync(cancellation)}");
             }
 
             var version = (await drafted.Content.ReadFromJsonAsync<JsonNode>(cancellation))!["version"]!;

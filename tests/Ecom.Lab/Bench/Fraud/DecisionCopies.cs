@@ -4,12 +4,12 @@ using Npgsql;
 
 namespace Ecom.Lab.Bench.Fraud;
 
-/// <summary>Makes many stored decisions of few, by copying their rows.</summary>
+/// <summary>Multiplies the stored decisions by copying their rows.</summary>
 internal static class DecisionCopies
 {
     private const int CopiesAtOnce = 50;
 
-    // The columns of a decision, and what a copy has in each.
+    // The column names of a decision, and the expression for each column in a copy.
     private const string Columns = """
         select string_agg(column_name, ', ' order by ordinal_position),
             string_agg(case column_name

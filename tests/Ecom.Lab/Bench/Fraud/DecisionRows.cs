@@ -2,13 +2,13 @@ using Npgsql;
 
 namespace Ecom.Lab.Bench.Fraud;
 
-/// <summary>What is stored of a run's payments.</summary>
-/// <param name="Decisions">Payments with a decision; there cannot be two on one.</param>
+/// <summary>The stored row counts of a run's payments.</summary>
+/// <param name="Decisions">The number of payments with a decision. A payment cannot have two.</param>
 /// <param name="Uncounted">Decisions whose payment does not count in the online state.</param>
 /// <param name="Alerts">Payments that are in an alert.</param>
 internal sealed record DecisionRows(long Decisions, long Uncounted, long Alerts)
 {
-    /// <summary>Reads them where they lie: no API counts them.</summary>
+    /// <summary>Reads the counts from the database, because no API exposes them.</summary>
     public static async Task<DecisionRows> ReadAsync(
         string administrator, string run, CancellationToken cancellation)
     {

@@ -11,8 +11,8 @@ using Npgsql;
 namespace Ecom.Lab.Bench.Fraud;
 
 /// <summary>
-/// Decisions on payments: in process; by request; from bus to bus at a rate, and as many as go through, with every one
-/// accounted for; and how often Redis is asked.
+/// Benchmarks payment decisions in process, over HTTP, and over the bus at a fixed and at the maximum rate. Also
+/// accounts for every payment and counts Redis round trips.
 /// </summary>
 internal sealed class FraudBench(SystemClient client, IngestionTarget target, InstanceDirectory instance)
 {
@@ -54,7 +54,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         await rules.StartAsync(Rules, author, cancellation);
         if (options.WithModel && !await HasModelAsync(cancellation))
         {
-            report("the same model in force, with 30 rules");
+            report("activating the same model, with 30 rules");
             await new TrialModel(instance, Broker, client, TimeProvider.System).ServeAsync(model, cancellation);
         }
 
@@ -71,14 +71,14 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         report($"bus: {options.Rate:N0}/s for {options.Duration.TotalSeconds:0} s");
         await OnBusAsync(bus, stream, 'x', Lanes, options.Rate, _warmUp, cancellation);
         var open = await OnBusAsync(bus, stream, 'b', Lanes, options.Rate, options.Duration, cancellation);
-        report($"bus: {options.InFlight} under way, as many as go through, {options.Duration.TotalSeconds:0} s");
+        report($"bus: {options.InFlight} in flight, at the maximum rate, {options.Duration.TotalSeconds:0} s");
         var meter = new CpuMeter(instance);
         meter.Start();
         var full = await OnBusAsync(bus, stream, 's', options.InFlight, 0, options.Duration, cancellation);
         var spent = meter.Stop(out var others);
         var afterLoad = options.AfterLoad ? await AfterLoadAsync(bus, stream, options, report, cancellation) : null;
 
-        report("counting decisions, and judging some again");
+        report("counting decisions, and re-evaluating some");
         await new Backlog(client).DrainAsync(report, cancellation);
         var rows = await DecisionRows.ReadAsync(DatabaseOf(), _run, cancellation);
         var changed = await CountChangedAsync(cancellation);
@@ -136,7 +136,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
             (_, number, stopped) => bus.DecideAsync(stream.Next(part, number, Now), stopped),
             cancellation);
 
-    // In parts, since fraud takes a history in when it pauses.
+    // Send in chunks, because fraud processes a history only when the stream pauses.
     private static async Task SendHistoryAsync(
         PaymentBus bus, PaymentStream stream, FraudBenchOptions options, CancellationToken cancellation)
     {
@@ -146,7 +146,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         }
     }
 
-    // A restart of Redis before the run is a loss that two services are making good.
+    // After a Redis restart, two services may still be rebuilding their state.
     private async Task AwaitRebuildsAsync(Action<string> report, CancellationToken cancellation)
     {
         foreach (var service in Rebuild.Comparable)
@@ -155,7 +155,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         }
     }
 
-    // As the service counts them, one payment after the other.
+    // Sends payments one at a time and reads the service's own round-trip counter.
     private async Task<double> RoundTripsAsync(
         AssessRequests requests, PaymentStream stream, CancellationToken cancellation)
     {
@@ -171,7 +171,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
 
         async Task<double> CountAsync()
         {
-            // The exporter gives the same answer for a while.
+            // The exporter caches its response briefly.
             await Task.Delay(_cache, cancellation);
             var metrics = await http.GetStringAsync(client.Address(Service, "/metrics"), cancellation);
             return metrics.Split('\n')

@@ -1,6 +1,6 @@
 namespace Ecom.Lab.Bench.Fraud;
 
-/// <summary>What a run of <see cref="FraudBench"/> found.</summary>
+/// <summary>The measurements of a <see cref="FraudBench"/> run.</summary>
 internal sealed record FraudOutcome
 {
     private static readonly Dictionary<string, BenchTarget> _targets = new()
@@ -23,22 +23,22 @@ internal sealed record FraudOutcome
     /// <summary>The bare endpoint, closed loop.</summary>
     public required LoadRun Bare { get; init; }
 
-    /// <summary>In process; microseconds.</summary>
+    /// <summary>The in-process scoring latencies in microseconds.</summary>
     public required Latencies Scoring { get; init; }
 
-    /// <summary>Requests at a rate.</summary>
+    /// <summary>HTTP requests at a fixed rate.</summary>
     public required LoadRun ByRequest { get; init; }
 
-    /// <summary>Bus to bus at a rate.</summary>
+    /// <summary>Bus to bus at a fixed rate.</summary>
     public required LoadRun Open { get; init; }
 
-    /// <summary>Bus to bus, as many as went through.</summary>
+    /// <summary>Bus to bus at the maximum rate.</summary>
     public required LoadRun Full { get; init; }
 
-    /// <summary>Bus to bus at a rate, in the minute after a load; null if that was not asked for.</summary>
+    /// <summary>Bus to bus at a fixed rate, in the minute after a history was loaded; null if not requested.</summary>
     public required LoadRun? AfterLoad { get; init; }
 
-    /// <summary>Round trips to Redis of a payment that comes alone.</summary>
+    /// <summary>The Redis round trips per unbatched payment.</summary>
     public required double Trips { get; init; }
 
     /// <summary>Processor seconds of each process while <see cref="Full"/> ran.</summary>
@@ -47,22 +47,22 @@ internal sealed record FraudOutcome
     /// <summary>Processor seconds of everything else meanwhile.</summary>
     public required double OtherSeconds { get; init; }
 
-    /// <summary>Payments that were published and confirmed, or asked for and answered.</summary>
+    /// <summary>The number of payments confirmed by the broker or assessed over HTTP.</summary>
     public required long Payments { get; init; }
 
-    /// <summary>What is stored of them.</summary>
+    /// <summary>The stored row counts of these payments.</summary>
     public required DecisionRows Rows { get; init; }
 
-    /// <summary>Published payments whose decision was not announced.</summary>
+    /// <summary>The number of published payments without a published decision.</summary>
     public required long Missing { get; init; }
 
-    /// <summary>Decisions that were announced again.</summary>
+    /// <summary>The number of decisions that were published again.</summary>
     public required long Doubled { get; init; }
 
     /// <summary>Decisions that do not follow from their stored vectors.</summary>
     public required long Changed { get; init; }
 
-    /// <summary>Whether a model was in force.</summary>
+    /// <summary>Whether a model was active.</summary>
     public required bool HasModel { get; init; }
 
     private double PerSecond => Full.Sent / Full.Seconds;
@@ -87,7 +87,7 @@ internal sealed record FraudOutcome
         Notes =
         [
             .. new[] { Open.FellBehind, ByRequest.FellBehind, AfterLoad?.FellBehind }.OfType<string>(),
-            .. HasModel ? Array.Empty<string>() : ["No model is in force: rules decided alone."],
+            .. HasModel ? Array.Empty<string>() : ["No model is active: rules decided alone."],
         ],
     };
 

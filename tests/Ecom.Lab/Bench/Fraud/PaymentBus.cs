@@ -8,7 +8,7 @@ using RabbitMQ.Client.Events;
 namespace Ecom.Lab.Bench.Fraud;
 
 /// <summary>
-/// Publishes payments to every subscriber, each confirmed, and listens to the decisions on a durable queue of its own.
+/// Publishes payments to all subscribers with confirmation, and receives the decisions on its own durable queue.
 /// </summary>
 internal sealed class PaymentBus : IAsyncDisposable
 {
@@ -34,10 +34,10 @@ internal sealed class PaymentBus : IAsyncDisposable
     /// <summary>Payments whose publishing was confirmed.</summary>
     public long Published => Interlocked.Read(ref _published);
 
-    /// <summary>Announced decisions beyond the first on a payment.</summary>
+    /// <summary>The number of duplicate decision messages.</summary>
     public long Doubled => Interlocked.Read(ref _doubled);
 
-    /// <summary>Payments whose decision was not announced within a minute.</summary>
+    /// <summary>The number of payments whose decision was not published within a minute.</summary>
     public long Missing => Interlocked.Read(ref _missing);
 
     public static async Task<PaymentBus> OpenAsync(Uri broker, CancellationToken cancellation)
@@ -62,8 +62,8 @@ internal sealed class PaymentBus : IAsyncDisposable
         return bus;
     }
 
-    /// <summary>Publishes a payment and returns when its decision is announced, or does not come.</summary>
-    /// <param name="payment">Published once only.</param>
+    /// <summary>Publishes a payment and returns when its decision arrives or times out.</summary>
+    /// <param name="payment">The payment, which must be published only once.</param>
     /// <param name="cancellation">Stops waiting.</param>
     public async Task DecideAsync(PaymentAttempted payment, CancellationToken cancellation)
     {
@@ -86,7 +86,7 @@ internal sealed class PaymentBus : IAsyncDisposable
         await _receiving.DisposeAsync();
     }
 
-    // A bench that was killed leaves a queue that goes after some minutes.
+    // The queue of a killed benchmark expires after some minutes.
     private async Task ListenAsync(CancellationToken cancellation)
     {
         await _listener.ExchangeDeclareAsync(
@@ -109,7 +109,7 @@ internal sealed class PaymentBus : IAsyncDisposable
         await _listener.BasicConsumeAsync(Queue, autoAck: true, consumer, cancellation);
     }
 
-    // What others pay meanwhile is not the bench's.
+    // Ignore payments that this benchmark did not send.
     private void Note(string? payment)
     {
         if (payment is not null && _waiting.TryGetValue(payment, out var scored) && !scored.TrySetResult())

@@ -5,13 +5,13 @@ using Ecom.Contracts.Payments;
 namespace Ecom.Lab.Bench.Fraud;
 
 /// <summary>
-/// Payments of a made-up shop: many customers, some of them often, with cards, devices and addresses of their own; some
-/// who have never been seen; a few attackers who try many cards on few devices. The same run, seed and number give the
+/// Generates the payments of a synthetic shop: many customers with their own cards, devices and addresses, some
+/// frequent and some new, and a few attackers who try many cards on few devices. The same run, seed and number give the
 /// same payment.
 /// </summary>
 /// <remarks>
-/// Customers, shares and rates are such that few payments raise alerts: about one in a hundred. No amount is one that
-/// the default rules question at night, so a run costs the same at any hour.
+/// About one payment in a hundred raises an alert. No amount triggers the default night-time rules, so a run costs the
+/// same at any hour.
 /// </remarks>
 internal sealed class PaymentStream
 {
@@ -32,7 +32,7 @@ internal sealed class PaymentStream
     private readonly double[] _upTo = new double[Customers];
 
     /// <param name="run">Eight hexadecimal digits in every id, so that runs share nothing.</param>
-    /// <param name="seed">Makes the draws.</param>
+    /// <param name="seed">The random seed.</param>
     public PaymentStream(string run, int seed)
     {
         (_run, _seed) = (run, seed);
@@ -43,13 +43,13 @@ internal sealed class PaymentStream
         }
     }
 
-    /// <summary>First and last possible id of a run's payments, in the order of bytes.</summary>
+    /// <summary>Returns the lowest and highest possible payment id of a run, in byte order.</summary>
     public static (string First, string Last) IdsOf(string run) => ($"{run}-", $"{run}-~");
 
-    /// <summary>A payment that is tried now.</summary>
+    /// <summary>Returns a live payment attempt.</summary>
     /// <param name="part">A letter for each part of the run.</param>
     /// <param name="number">Its number in that part.</param>
-    /// <param name="at">When.</param>
+    /// <param name="at">The time of the attempt.</param>
     public PaymentAttempted Next(char part, long number, DateTimeOffset at)
     {
         var random = new Random(HashCode.Combine(_seed, part, number));
@@ -58,7 +58,7 @@ internal sealed class PaymentStream
             : Ordinary(random, $"{_run}-{part}{number:D9}", at);
     }
 
-    /// <summary>A payment of the last sixty days, which raises nothing.</summary>
+    /// <summary>Returns a backfill payment from the last sixty days, which raises no alert.</summary>
     public PaymentAttempted Past(long number, DateTimeOffset now)
     {
         var random = new Random(HashCode.Combine(_seed, 'p', number));
@@ -95,7 +95,7 @@ internal sealed class PaymentStream
         };
     }
 
-    // A farm of devices, each time another stolen card and a made-up customer; most are refused.
+    // A device farm that uses a different stolen card and a fake customer each time. Most attempts are declined.
     private PaymentAttempted Attack(Random random, string id, DateTimeOffset at)
     {
         var device = random.Next(Devices);

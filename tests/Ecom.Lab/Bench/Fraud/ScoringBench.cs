@@ -13,8 +13,8 @@ using Ecom.Rules.Evaluation;
 namespace Ecom.Lab.Bench.Fraud;
 
 /// <summary>
-/// In process, features in hand: a model of 200 trees of 16 leaves over the whole vector with its reasons and its
-/// anomaly, and 50 rules.
+/// Benchmarks in-process scoring with precomputed features: a model of 200 trees with 16 leaves over the full vector,
+/// including reasons and anomaly score, and 50 rules.
 /// </summary>
 internal static class ScoringBench
 {
@@ -24,7 +24,7 @@ internal static class ScoringBench
     private const int Rounds = 5;
     private static readonly int _width = PaymentRisk.Names.Count;
 
-    /// <summary>Microseconds of each payment, warm; and the model.</summary>
+    /// <summary>Returns the warm latency of each payment in microseconds, and the model.</summary>
     public static (Latencies Took, FraudModel Model) Measure(
         PaymentStream stream, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -81,7 +81,7 @@ internal static class ScoringBench
         return score;
     }
 
-    // Of a stream with its history, by the live engine's own code.
+    // Computes feature vectors for a stream and its history with the live engine's code.
     private static float[] VectorsOf(PaymentStream stream, DateTimeOffset now)
     {
         var memory = new FeatureMemory(FraudFeatures.Set);
@@ -108,7 +108,7 @@ internal static class ScoringBench
         return rows;
     }
 
-    // Of labels by chance, so that every tree grows to its full size; it suspects nobody much.
+    // Trained on random labels, so that every tree grows to its full size. All its scores are low.
     private static FraudModel ModelOf(float[] rows, DateTimeOffset now, CancellationToken cancellation)
     {
         var random = new Random(1);

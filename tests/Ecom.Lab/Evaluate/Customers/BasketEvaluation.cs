@@ -3,15 +3,15 @@ using Ecom.Algorithms.Association;
 namespace Ecom.Lab.Evaluate.Customers;
 
 /// <summary>
-/// Hides one product of each later basket and looks how high it stands among the proposals for the rest. Rules are
-/// learnt from the baskets before the cut.
+/// Hides one product of each later basket and measures its rank among the suggestions for the rest. Rules are learnt
+/// from the baskets before the cut.
 /// </summary>
 internal sealed class BasketEvaluation(
     string path, DateOnly? cut, Action<string> report, CancellationToken cancellation)
 {
     private const int Places = 20;
 
-    // Share of the baskets that a published pair rule must be in.
+    // The minimum support of a pair rule in the published protocol.
     private const double PairSupport = 0.001;
 
     public EvaluationResult Run()

@@ -3,11 +3,11 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>Baskets of a file, one a line, their items numbered in the order of appearance.</summary>
+/// <summary>Reads a file with one basket per line, numbering items in order of appearance.</summary>
 /// <remarks>
-/// Items are separated by commas, semicolons or tabs if the file has any, else by blanks. An item may stand in quotes.
-/// Names stay as they are first written, with a blank at the end if they have one; written without it, it is the same
-/// item. Empty lines are no baskets. A file in the form of Online Retail is read as its sales.
+/// Items are separated by commas, semicolons or tabs if the file has any, and otherwise by spaces. Items may be quoted.
+/// A name keeps its first spelling, and trailing spaces are ignored when matching. Empty lines are skipped. A file in
+/// the Online Retail format is read as its sales.
 /// </remarks>
 internal sealed class BasketFile
 {
@@ -32,7 +32,7 @@ internal sealed class BasketFile
     /// <summary>Name of each item.</summary>
     public IReadOnlyList<string> Items => _items;
 
-    /// <summary>In words what separates the items.</summary>
+    /// <summary>A description of the file format, such as "commas".</summary>
     public string Form { get; private set; } = "";
 
     /// <exception cref="SetupException">The file is missing, damaged or holds no basket.</exception>
@@ -67,7 +67,7 @@ internal sealed class BasketFile
             : throw new SetupException($"{path}: no basket in it. A line is a basket: 'bread,butter,milk'.");
     }
 
-    /// <summary>Items that are written with and without a blank at the end.</summary>
+    /// <summary>The items that appear both with and without a trailing space.</summary>
     public IEnumerable<string> Twins => _twins.Order().Select(item => _items[item]);
 
     private static bool IsRetail(string header) =>

@@ -3,10 +3,10 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>Cuts the sales of Online Retail at a day: baskets to learn from, and later ones to complete.</summary>
+/// <summary>Splits the sales of Online Retail at a date into training baskets and later test baskets.</summary>
 internal static class BasketSplit
 {
-    /// <summary>Products that a later basket has at most.</summary>
+    /// <summary>The maximum number of products in a test basket.</summary>
     public const int LongestBasket = 200;
 
     private static readonly DateOnly _publishedCut = new(2011, 10, 1);
@@ -45,7 +45,7 @@ internal static class BasketSplit
                 + "two or more products from then on. Give --cut a day with baskets on both sides.");
     }
 
-    // The day of the published protocol where the file has it, else the last fifth.
+    // Use the date of the published protocol if the file covers it, and otherwise hold out the last fifth.
     private static DateOnly CutOf(DateOnly[] days) =>
         days.Length == 0 || (days[0] < _publishedCut && days[^1] >= _publishedCut)
             ? _publishedCut

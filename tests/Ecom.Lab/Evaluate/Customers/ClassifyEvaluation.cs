@@ -3,7 +3,7 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>Learns a label from the other columns; each row is judged by models that have not seen it.</summary>
+/// <summary>Cross-validates classifiers that predict a label from the other columns.</summary>
 /// <remarks>Row n, from 0, belongs to fold n mod folds. AUC and average precision are means over the folds.</remarks>
 internal sealed class ClassifyEvaluation(
     string name, LabelledRows table, int folds, int threads, int seed, Action<string> report)
@@ -26,7 +26,7 @@ internal sealed class ClassifyEvaluation(
 
     private int Width => table.Features.Count;
 
-    /// <exception cref="SetupException">A fold would hold too little of a class.</exception>
+    /// <exception cref="SetupException">A fold would have too few rows of a class.</exception>
     public EvaluationResult Run(CancellationToken cancellation)
     {
         var positives = table.Labels.Count(label => label);

@@ -3,20 +3,23 @@ using Ecom.Simulator;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>What the customers of a shop did.</summary>
-/// <param name="Name">Of the shop.</param>
-/// <param name="Customers">Those who ordered.</param>
+/// <summary>The orders and visits of a shop's customers.</summary>
+/// <param name="Name">The name of the shop.</param>
+/// <param name="Customers">The customers with at least one order.</param>
 internal sealed record CustomerPasts(string Name, IReadOnlyList<CustomerPast> Customers)
 {
     /// <summary>
-    /// When each of them left for good, milliseconds since 1970; null for those who stay. Null if nobody knows.
+    /// The churn time of each customer in milliseconds since 1970, or null for active customers. The list is null if
+    /// churn is unknown.
     /// </summary>
     public IReadOnlyList<long?>? LeftAtMs { get; init; }
 
     private const long Hour = 3_600_000;
 
-    /// <summary>Sales to known customers; what came back is not taken off, for it is seldom known in time.</summary>
-    /// <param name="file">In the form of Online Retail.</param>
+    /// <summary>
+    /// Reads the sales to known customers. Returns are not subtracted, because they are rarely known in time.
+    /// </summary>
+    /// <param name="file">A file in the Online Retail format.</param>
     public static CustomerPasts OfRetail(FileInfo file) => new(
         file.Name,
         [
@@ -28,9 +31,9 @@ internal sealed record CustomerPasts(string Name, IReadOnlyList<CustomerPast> Cu
         ]);
 
     /// <summary>Orders and visits of the shop that the demo simulates.</summary>
-    /// <param name="seed">Which shop.</param>
-    /// <param name="days">How many it is open at least.</param>
-    /// <param name="end">Its last instant.</param>
+    /// <param name="seed">The seed of the shop.</param>
+    /// <param name="days">The minimum number of days of history.</param>
+    /// <param name="end">The end of the history.</param>
     public static CustomerPasts OfSimulation(int seed, int days, DateTimeOffset end)
     {
         var options = new ShopOptions { Seed = seed };

@@ -2,15 +2,17 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>Makes features of a column: its numbers, or one for each of its commonest texts.</summary>
+/// <summary>
+/// Converts a column to features: one numeric feature, or one indicator for each of its most frequent values.
+/// </summary>
 internal static class FeatureColumns
 {
-    // A column with fewer texts than this share is one of numbers with slips.
+    // A column with less than this share of non-numeric values is treated as numeric with typos.
     private const double MostSlips = 0.1;
 
     private static readonly string[] _missing = ["", "na", "n/a", "nan", "null", "?"];
 
-    /// <exception cref="SetupException">A few texts stand among numbers.</exception>
+    /// <exception cref="SetupException">A numeric column contains a few non-numeric values.</exception>
     public static IEnumerable<(string Name, float[] Values)> Expand(Table table, string name, List<string> fields)
     {
         var numeric = fields.FindAll(field => IsNumber(field, '.', out _) || IsNumber(field, ',', out _));
@@ -46,7 +48,7 @@ internal static class FeatureColumns
             return true;
         }
 
-        // "SKU123" is a text, though an amount may be written so.
+        // "SKU123" is text, even though it looks like an amount with a currency code.
         var isNumber = NumberText.TryReadDouble(field, point, out var number)
             && !NumberText.UnitOf(field).ContainsAnyInRange('A', 'z');
         value = (float)number;

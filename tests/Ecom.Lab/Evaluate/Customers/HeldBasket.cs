@@ -1,8 +1,10 @@
 namespace Ecom.Lab.Evaluate.Customers;
 
 /// <summary>A basket of which one product is hidden.</summary>
-/// <param name="Hidden">Negative if the product was unknown before: nobody can propose it.</param>
-/// <param name="Rest">The known ones of the others.</param>
+/// <param name="Hidden">
+/// The hidden product; negative if it is not in the training data and so cannot be suggested.
+/// </param>
+/// <param name="Rest">The other products that are in the training data.</param>
 internal readonly record struct HeldBasket(int Hidden, int[] Rest)
 {
     public static HeldBasket Of(int[] items, long number)

@@ -1,7 +1,7 @@
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>What to read of a table.</summary>
-/// <param name="Label">The column that is to be learnt.</param>
-/// <param name="Positive">Its value that counts as yes; null where that is clear.</param>
+/// <summary>Selects the label and the ignored columns of a table.</summary>
+/// <param name="Label">The label column.</param>
+/// <param name="Positive">The positive label; null if it is obvious.</param>
 /// <param name="Drop">Columns that are left out.</param>
 internal sealed record LabelChoice(string Label, string? Positive, IReadOnlyList<string> Drop);

@@ -5,17 +5,19 @@ namespace Ecom.Lab.Evaluate.Customers;
 /// <summary>Reads a table with a header, separated by commas, semicolons or tabs, plain or gzipped.</summary>
 internal static class LabelledFile
 {
-    /// <summary>Stands between column and text in the name of a feature.</summary>
+    /// <summary>Separates the column name from the value in a feature name.</summary>
     public const string Is = " = ";
 
-    /// <summary>Different texts of a column that are told apart or shown.</summary>
+    /// <summary>The maximum number of distinct values of a column that are encoded or shown.</summary>
     public const int MostTexts = 30;
 
     private const int MostRows = 5_000_000;
 
     private static readonly string[] _yes = ["true", "yes", "y", "1"];
 
-    /// <exception cref="SetupException">Something is missing or wrong; the message says what to do.</exception>
+    /// <exception cref="SetupException">
+    /// The file or a column is missing or invalid. The message suggests a remedy.
+    /// </exception>
     public static LabelledRows Read(FileInfo file, LabelChoice choice)
     {
         var table = TableFile.Open(file.FullName)[0];

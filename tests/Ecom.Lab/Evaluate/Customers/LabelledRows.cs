@@ -1,5 +1,5 @@
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>Rows to learn a label from: numbers as they are, texts as a column for each common one.</summary>
+/// <summary>Labelled training rows. Numbers are unchanged, and frequent text values are one-hot encoded.</summary>
 internal sealed record LabelledRows(
     IReadOnlyList<string> Features, float[] Values, bool[] Labels, string Positive);

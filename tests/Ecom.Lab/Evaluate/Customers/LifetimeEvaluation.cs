@@ -3,14 +3,16 @@ using Ecom.Algorithms.Customers;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>Fits lifetime models on the first half of the time and compares what they expect with the second.</summary>
+/// <summary>
+/// Fits lifetime models on the first half of the period and compares their predictions with the second half.
+/// </summary>
 internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> purchases, Action<string> report)
 {
     private const double Week = 7;
     private const int FewestCustomers = 100;
     private const int FewestWhoCameBack = 20;
 
-    /// <param name="cut">Last day that the models know; null: the middle.</param>
+    /// <param name="cut">The last day of training data; null for the middle of the period.</param>
     /// <exception cref="SetupException">Too few customers.</exception>
     public EvaluationResult Run(DateOnly? cut)
     {
@@ -49,7 +51,7 @@ internal sealed class LifetimeEvaluation(string name, IReadOnlyList<Purchase> pu
         };
     }
 
-    // A model without fault is added to the sound ones.
+    // A model without a fitting problem is added to the usable ones.
     private EvaluatedModel Judge(Func<ILifetimeModel> fit, Customer[] customers, double weeks, List<string> sound)
     {
         var meter = new Meter();

@@ -2,7 +2,7 @@ using Ecom.Algorithms.Classification;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>How good probabilities are, by the keys of the benchmarks.</summary>
+/// <summary>Computes quality metrics of predicted probabilities, under the benchmarks' metric names.</summary>
 internal static class ProbabilityMetrics
 {
     private const int Bins = 10;
@@ -16,7 +16,7 @@ internal static class ProbabilityMetrics
         ["ece"] = CalibrationError(probabilities, labels),
     };
 
-    // Over ten bins as wide as each other, each counted by its rows: the expected calibration error.
+    // The expected calibration error over ten equal-width bins, weighted by their row counts.
     private static double CalibrationError(double[] probabilities, bool[] labels)
     {
         var errors = new double[Bins];

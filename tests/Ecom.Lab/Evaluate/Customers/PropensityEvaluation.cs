@@ -4,17 +4,17 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>Learns from a shop's orders until a day, and compares what came then with what was predicted.</summary>
+/// <summary>Trains on a shop's orders up to a date and compares the predictions with the later orders.</summary>
 internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string> report)
 {
     private const long Day = 86_400_000;
     private const string BestTenth = "spend of best tenth";
     private const string LeftForGood = "auc who left for good";
 
-    /// <param name="shop">All that is known of it.</param>
-    /// <param name="cut">First day that is unknown; null: as many days before the last as are predicted.</param>
+    /// <param name="shop">The complete history of the shop.</param>
+    /// <param name="cut">The first held-out day; null for one prediction horizon before the last day.</param>
     /// <param name="cancellation">Stops it between the fits.</param>
-    /// <exception cref="SetupException">Too little is known.</exception>
+    /// <exception cref="SetupException">There is too little data.</exception>
     public EvaluationResult Run(CustomerPasts shop, DateOnly? cut, CancellationToken cancellation)
     {
         if (shop.Customers.Count == 0)
@@ -79,7 +79,7 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
         FormattableString.Invariant($"buys with {forecast.Buys:P0}: ") + string.Join("; ", forecast.WhyBuys.Select(
             reason => FormattableString.Invariant($"{reason.Name} {reason.Value:0.#} ({reason.Weight:+0.00;-0.00})"))));
 
-    // Like "active" of a customer: by the rhythm of each, not by how often all of them buy.
+    // As with a customer's "active" value, this uses each customer's own purchase rhythm rather than the overall rate.
     private static Converter<CustomerPast, double> StaysAway(CustomerPast[] known, long nowMs)
     {
         var model = BetaGeometricModel.Fit(Array.ConvertAll(known, HistoryOf), leavesAfterFirst: true);
@@ -107,7 +107,7 @@ internal sealed class PropensityEvaluation(CustomerRecipe recipe, Action<string>
         return metrics;
     }
 
-    // What writing to the most promising tenth of the customers reaches, against a tenth taken at random.
+    // The spend of the top-ranked tenth of customers, relative to a random tenth.
     private static Dictionary<string, double> RankingOf(double[] buys, double[] spends, double[] spent) => new()
     {
         ["auc"] = BinaryMetrics.Auc(buys, Array.ConvertAll(spent, money => money > 0)),

@@ -2,17 +2,20 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>What a customer paid on a day.</summary>
+/// <summary>The amount that a customer paid on a day.</summary>
 internal sealed record Purchase(string Customer, DateOnly Day, double Value);
 
 /// <summary>
-/// Reads purchases in the form of CDNOW, <c>customer … date number value</c>, or of Online Retail, by the first line.
+/// Reads purchases in the CDNOW format, <c>customer … date number value</c>, or the Online Retail format, as detected
+/// from the first line.
 /// </summary>
 internal static class PurchaseFile
 {
     private const int FewestFields = 4;
 
-    /// <exception cref="SetupException">Something is missing or wrong; the message names file and line.</exception>
+    /// <exception cref="SetupException">
+    /// The file is missing or invalid. The message names the file and line.
+    /// </exception>
     public static List<Purchase> Read(FileInfo file)
     {
         var table = file is { Exists: true, Length: 0 } ? throw Empty(file) : TableFile.Open(file.FullName)[0];

@@ -1,6 +1,6 @@
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>What published figures on Online Retail take for a sale: postage and fees are among them.</summary>
+/// <summary>Defines a sale as published results on Online Retail do, including postage and fees.</summary>
 internal static class RetailSales
 {
     public static bool IsSale(RetailLine line) => !line.IsCancellation && line.Quantity > 0 && line.UnitPrice > 0;

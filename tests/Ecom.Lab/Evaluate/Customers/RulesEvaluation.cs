@@ -2,19 +2,19 @@ using Ecom.Algorithms.Association;
 
 namespace Ecom.Lab.Evaluate.Customers;
 
-/// <summary>What <see cref="RulesEvaluation"/> looks for.</summary>
+/// <summary>The options of <see cref="RulesEvaluation"/>.</summary>
 internal sealed record RulesOptions
 {
-    /// <summary>Share of the baskets, in (0, 1].</summary>
+    /// <summary>The minimum share of baskets, in (0, 1].</summary>
     public required double Support { get; init; }
 
-    /// <summary>Null: item sets only.</summary>
+    /// <summary>The minimum confidence of rules; null for item sets only.</summary>
     public double? Confidence { get; init; }
 
-    /// <summary>Items in a set.</summary>
+    /// <summary>The maximum number of items in a set.</summary>
     public required int MaximumLength { get; init; }
 
-    /// <summary>Item sets at which the search stops.</summary>
+    /// <summary>The number of item sets at which the search stops.</summary>
     public required int MaximumItemSets { get; init; }
 
     public required int Threads { get; init; }

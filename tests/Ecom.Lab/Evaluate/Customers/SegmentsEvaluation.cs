@@ -3,15 +3,15 @@ using Ecom.Algorithms.Segmentation;
 namespace Ecom.Lab.Evaluate.Customers;
 
 /// <summary>
-/// k-means over recency, orders and money of a shop's customers at the end of its last day: what is lost at each number
-/// of segments, the worst of ten seeds; and the segments that the service would give.
+/// Runs k-means on the recency, frequency and monetary value of a shop's customers at the end of its last day. Reports
+/// the worst inertia of ten seeds for each number of clusters, and the segments that the service would produce.
 /// </summary>
 internal sealed class SegmentsEvaluation(
     string path, int threads, int seed, Action<string> report, CancellationToken cancellation)
 {
     private const int Seeds = 10;
 
-    // As the trainer of the service has it.
+    // The same value as in the service's trainer.
     private const int NewDays = 30;
 
     public EvaluationResult Run()

@@ -1,20 +1,20 @@
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// How well the recipe of the forecasting service would have forecast a shop's sales: from origins two weeks apart, the
-/// last one with four whole weeks after it, each product that had sold on twenty days, and by themselves those that had
-/// been sold for less than six weeks.
+/// Back-tests the forecasting service's configuration on a shop's sales. Origins are two weeks apart, and the last is
+/// followed by four full weeks. It covers products that had sold on twenty days and, separately, those on sale for less
+/// than six weeks.
 /// </summary>
 internal sealed class DemandEvaluation(ShopDemand shop, int origins, int threads, CancellationToken cancellation)
 {
-    /// <summary>Name of the row of what is served.</summary>
+    /// <summary>The name of the row for the service's forecast.</summary>
     public const string Served = "served";
 
     private const string AboveReorderPoint = "above reorder point";
     private const int Horizon = ShopAtOrigin.Horizon;
     private const int Week = 7;
 
-    // The limit of parallel queries.
+    // The maximum degree of parallelism in PLINQ.
     private const int MostThreads = 512;
 
     public EvaluationResult Run()

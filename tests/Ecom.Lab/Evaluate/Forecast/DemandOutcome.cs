@@ -3,11 +3,11 @@ using Ecom.Algorithms.Inventory;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>The forecast of one product from one origin, and what came of it.</summary>
-/// <param name="End">Days of the shop that were known.</param>
+/// <summary>The forecast of one product from one origin, with the actual sales.</summary>
+/// <param name="End">The number of days of history before the origin.</param>
 /// <param name="Days">The served forecast, day by day.</param>
-/// <param name="Total">Its four weeks together.</param>
-/// <param name="Others">What simpler methods said of the four weeks, by name.</param>
+/// <param name="Total">The four-week total.</param>
+/// <param name="Others">The four-week totals of the baseline methods, by name.</param>
 /// <param name="IsAboveReorderPoint">Whether stock would have run out before a delivery.</param>
 internal sealed record DemandOutcome(
     int End, JudgedForecast Days, JudgedTotal Total, Dictionary<string, double> Others, bool IsAboveReorderPoint)
@@ -18,13 +18,13 @@ internal sealed record DemandOutcome(
     private static readonly StockPolicyOptions _policy = new() { LeadTime = 7, CoverPeriods = 14 };
     private static readonly RecentMean _plain = new(7, 56);
 
-    /// <summary>Whether the product had sold on enough days to count for the whole.</summary>
+    /// <summary>Whether the product had sold on enough days to count in the main metrics.</summary>
     public required bool HasSoldOften { get; init; }
 
     /// <summary>Whether it had only just started to sell.</summary>
     public required bool IsNew { get; init; }
 
-    /// <summary>Units of the four weeks, as forecast.</summary>
+    /// <summary>The forecast units for the four weeks.</summary>
     public double Served => Days.Forecast.Point.Sum();
 
     /// <returns>Null for a product that is neither new nor has sold often.</returns>
@@ -37,7 +37,7 @@ internal sealed record DemandOutcome(
             return null;
         }
 
-        // The others see sales as they were, as a spreadsheet does; one more shows what knowing prices is worth.
+        // The baselines use unadjusted sales, as a spreadsheet would. One more shows the benefit of knowing the prices.
         var others = DemandMethods.Simple
             .ToDictionary(method => method.Name, method => method.Forecast(product.Units, future.Length).Sum());
         others["mean-56 at list price"] = _plain.Forecast(shop.AtListPrice(product).Units, future.Length).Sum();

@@ -3,8 +3,8 @@ using Ecom.Algorithms.Pricing;
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// Effects of planned prices and promotions that all series have in common. For a price that is the elasticity; for a
-/// column that can be 0, what a 1 adds to the logarithm of the units.
+/// Estimates the effects of planned prices and promotions shared by all series. For a price, this is the elasticity.
+/// For a column that can be 0, it is the increase in log units for a value of 1.
 /// </summary>
 internal sealed class EffectsEvaluation(string name, string[] columns, IReadOnlyList<PlannedSeries> series)
 {

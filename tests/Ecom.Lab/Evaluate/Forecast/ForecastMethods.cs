@@ -1,12 +1,12 @@
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>Which methods forecast a file of series, and how fast they are.</summary>
+/// <summary>Runs the selected forecasting methods on a file of series and measures their speed.</summary>
 internal static class ForecastMethods
 {
-    /// <summary>Runs the methods that are asked for, in their usual order.</summary>
+    /// <summary>Runs the requested methods in their standard order.</summary>
     /// <param name="wanted">Their names; null for all.</param>
-    /// <param name="methods">Those that suit the series; each is given its name and returns its rows.</param>
-    /// <exception cref="SetupException">One that is asked for is not among them.</exception>
+    /// <param name="methods">The methods that suit the series. Each receives its name and returns its rows.</param>
+    /// <exception cref="SetupException">A requested method is not available.</exception>
     public static EvaluatedModel[] Run(
         string[]? wanted, IReadOnlyList<(string Name, Func<string, EvaluatedModel[]> Measure)> methods)
     {

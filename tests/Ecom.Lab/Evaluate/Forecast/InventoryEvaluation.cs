@@ -3,17 +3,15 @@ using Ecom.Algorithms.Inventory;
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// What stock policies would have cost: the last periods played one by one, each product ordered up to a level that
-/// knows only what came before. An order arrives a period later; what is missing is delivered later.
+/// Simulates the cost of stock policies over the last periods. Each product is ordered up to a level based only on
+/// earlier data. Orders arrive one period later, and shortages are back-ordered.
 /// </summary>
-/// <param name="name">Where the products are from.</param>
-/// <param name="units">What each of them sold, period by period.</param>
-/// <param name="horizon">Last periods, which are played.</param>
+/// <param name="name">The name of the data set.</param>
+/// <param name="units">The units sold of each product, by period.</param>
+/// <param name="horizon">The number of final periods to simulate.</param>
 internal sealed class InventoryEvaluation(string name, double[][] units, int horizon)
 {
-    /// <summary>
-    /// Share of the periods in which stock should last: there another unit costs as much as it saves.
-    /// </summary>
+    /// <summary>The target service level, at which one more unit costs as much as it saves.</summary>
     public const double Level = Shortage / (Shortage + Holding);
 
     /// <summary>An order placed now has to last until the next one arrives.</summary>
@@ -22,13 +20,15 @@ internal sealed class InventoryEvaluation(string name, double[][] units, int hor
     private const double Holding = 1;
     private const double Shortage = 9;
 
-    // The textbook takes mean and deviation of a year of weeks.
+    // The textbook policy uses the mean and standard deviation of a year of weeks.
     private const int Usual = 52;
 
-    /// <summary>Plays a policy and the textbook's.</summary>
+    /// <summary>Simulates a policy and the textbook policy.</summary>
     /// <param name="model">Name of the policy.</param>
-    /// <param name="use">What it is for.</param>
-    /// <param name="orderUpTo">Its level for a product in a period: both are numbers from 0.</param>
+    /// <param name="use">A description of its use case.</param>
+    /// <param name="orderUpTo">
+    /// Returns the order-up-to level for a product index and a period index, both zero-based.
+    /// </param>
     public EvaluationResult Run(string model, string use, Func<int, int, double> orderUpTo)
     {
         var textbook = Play("mean and deviation", (product, now) => Normal(units[product].AsSpan(0, now)));

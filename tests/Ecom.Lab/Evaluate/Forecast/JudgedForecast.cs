@@ -2,16 +2,18 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>A forecast with intervals, and what came.</summary>
+/// <summary>A forecast with intervals, and the actual values.</summary>
 internal sealed record JudgedForecast(DemandForecast Forecast, double[] Future)
 {
-    /// <summary>Shares of periods within their 80 % and 95 % intervals; each forecast counts the same.</summary>
+    /// <summary>
+    /// Returns the shares of periods within the 80 % and 95 % intervals, weighting each forecast equally.
+    /// </summary>
     public static Dictionary<string, double> Coverage(IReadOnlyCollection<JudgedForecast> all) =>
         Coverage(all, 0, int.MaxValue);
 
-    /// <summary>The same by distance: a row for each group of periods ahead.</summary>
+    /// <summary>Returns the coverage by horizon, with one row per group of periods ahead.</summary>
     /// <param name="all">The forecasts; their horizons may differ.</param>
-    /// <param name="model">Who made them.</param>
+    /// <param name="model">The name of the model.</param>
     /// <param name="periods">Periods of a group.</param>
     public static IEnumerable<EvaluatedModel> ByDistance(
         IReadOnlyCollection<JudgedForecast> all, string model, int periods) =>

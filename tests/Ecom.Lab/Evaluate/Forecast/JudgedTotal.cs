@@ -9,7 +9,7 @@ namespace Ecom.Lab.Evaluate.Forecast;
 /// <param name="Sold">Units sold.</param>
 internal sealed record JudgedTotal(string? Category, TotalForecast Forecast, double[] Errors, double Sold)
 {
-    // Deviations between the ends of an 80 % interval.
+    // The width of an 80 % interval in standard deviations.
     private const double Width = 2.5631;
 
     /// <summary>

@@ -4,9 +4,9 @@ using Ecom.Algorithms.Trees;
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// Forecasts series with known prices and promotions one period ahead: the mean of a regression for each series and of
-/// one model for all, learnt again every ten periods. Both forecast the logarithm, which gives the median of the units.
-/// The mean is the median times the recent ratio of sales to medians.
+/// Forecasts series with known prices and promotions one period ahead, as a weighted mean of a per-series regression
+/// and a global model that is refitted every ten periods. Both forecast the logarithm, which gives the median of the
+/// units. The mean is the median times the recent ratio of sales to medians.
 /// </summary>
 internal sealed class PlannedEvaluation(
     string name, IReadOnlyList<PlannedSeries> series, int horizon, CancellationToken cancellation)
@@ -19,7 +19,7 @@ internal sealed class PlannedEvaluation(
     // Weight of the model of all series; the rest is the weight of each series' own regression.
     private const double ShareOfTrees = 0.6;
 
-    // Misses that are smaller count the same.
+    // Smaller errors are clamped to this value.
     private const double LeastMiss = 0.1;
 
     private static readonly GradientBoostingOptions _options = new()
@@ -50,7 +50,7 @@ internal sealed class PlannedEvaluation(
         var expectations = new PlannedExpectations(series, start - 1);
         var examples = series.SelectMany(one => PlannedExample.Of(one, expectations.Of(one), start - 1)).ToArray();
 
-        // Forecasts of periods that their model did not know, first those just before.
+        // Out-of-sample forecasts, starting with the periods just before the test window.
         var made = new List<Forecast>();
         for (var first = start - Judged; first <= _last; first += first < start ? Judged : BetweenFits)
         {
@@ -80,7 +80,7 @@ internal sealed class PlannedEvaluation(
         };
     }
 
-    // Sales over medians in the periods before one; the latest count most.
+    // Returns the ratio of sales to forecast medians before a period, with more weight on recent periods.
     private static double MissedBefore(IEnumerable<Forecast> made, int period)
     {
         var (sold, said) = (0.0, 0.0);

@@ -1,29 +1,29 @@
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>A period of a series to learn from or to forecast, with what was known before it.</summary>
+/// <summary>A period of a series as a training or test example, with the information available before it.</summary>
 /// <param name="Period">The period.</param>
-/// <param name="Units">What it brought.</param>
-/// <param name="Before">What the one before brought.</param>
-/// <param name="Level">Mean logarithm of late.</param>
-/// <param name="Expected">Logarithm that the series by itself lets expect.</param>
-/// <param name="Change">Usual change from period to period.</param>
-/// <param name="Row">What the model of all series looks at.</param>
+/// <param name="Units">The units sold in the period.</param>
+/// <param name="Before">The units sold in the previous period.</param>
+/// <param name="Level">The recent mean of log units.</param>
+/// <param name="Expected">The log units predicted by the series' own regression.</param>
+/// <param name="Change">The mean absolute change between periods.</param>
+/// <param name="Row">The features for the global model.</param>
 internal sealed record PlannedExample(
     int Period, double Units, double Before, double Level, double Expected, double Change, float[] Row)
 {
-    /// <summary>Periods that a series must have had before its first example.</summary>
+    /// <summary>The minimum number of periods before the first example of a series.</summary>
     public const int FewestBefore = 8;
 
     private const int Recent = 12;
     private const int Year = 52;
 
-    // Periods without any like them keep a little of the recent level.
+    // The weight of the recent level, which dominates when there are no similar periods.
     private const double WeightOfLevel = 0.2;
 
-    // How far a plan may be from another one, strictly and loosely.
+    // The narrow and wide kernel widths for comparing plans.
     private static readonly double[] _widths = [0.05, 0.2];
 
-    // What is known of a period before it: what was planned for it, and what came earlier.
+    // The features of a period use only its own plan and earlier data.
     public static IEnumerable<PlannedExample> Of(
         PlannedSeries one, (double Value, double Variance)[] expected, int lastKnown)
     {
@@ -61,7 +61,7 @@ internal sealed record PlannedExample(
         }
     }
 
-    // Each plan against its own past and against those of the other series.
+    // Compares each planned value with its own history and with the other series.
     private static void AddPlans(List<float> row, PlannedSeries one, int at)
     {
         foreach (var planned in one.Planned)
@@ -78,7 +78,7 @@ internal sealed record PlannedExample(
         }
     }
 
-    // What periods of such a plan brought: each of the last year counts by how near its plan was, and how late it is.
+    // Returns the mean log units of periods with similar plans in the last year, weighted by similarity and recency.
     private static (double Level, double Weight) Alike(
         PlannedSeries one, double[] logs, int at, double level, double width)
     {

@@ -1,8 +1,8 @@
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// Order-up-to levels where coming prices and promotions are known: the forecast of the next two periods, raised by the
-/// error that such forecasts of all products seldom exceeded in the last year.
+/// Computes order-up-to levels when future prices and promotions are known: the forecast for the next two periods,
+/// raised by the service-level quantile of all products' forecast errors in the last year.
 /// </summary>
 internal sealed class PlannedOrders
 {
@@ -17,8 +17,8 @@ internal sealed class PlannedOrders
     private readonly Dictionary<int, double> _usualMisses = [];
 
     /// <param name="series">The products.</param>
-    /// <param name="known">Last period of which anything is known at the start.</param>
-    /// <param name="level">Share of the periods in which stock is to last.</param>
+    /// <param name="known">The last period known at the start.</param>
+    /// <param name="level">The target share of periods without a stock-out.</param>
     public PlannedOrders(IReadOnlyList<PlannedSeries> series, int known, double level)
     {
         (_series, _level) = (series, level);
@@ -34,7 +34,7 @@ internal sealed class PlannedOrders
             })).ToLookup(one => one.Period, one => one.Miss);
     }
 
-    /// <summary>The level for a product, by what came before a period.</summary>
+    /// <summary>Returns the order-up-to level of a product, based on the data before a period.</summary>
     /// <param name="product">Number of the product, from 0.</param>
     /// <param name="now">Number of the period in its series, from 0.</param>
     public double LevelOf(int product, int now)
@@ -43,7 +43,8 @@ internal sealed class PlannedOrders
         return expected * Math.Exp(UsualMiss(_series[product].Periods[now]) * deviation);
     }
 
-    // Units of a period and the next one, and the deviation of their logarithm. The last period counts twice.
+    // Returns the expected units of a period and the next, and the standard deviation of their logarithm. The last
+    // period counts twice.
     private (double Units, double Deviation) Expected(int product, int at)
     {
         var (next, second) = (_next[product][at], _second[product][Math.Min(at + 1, _next[product].Length - 1)]);

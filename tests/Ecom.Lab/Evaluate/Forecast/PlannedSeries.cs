@@ -1,22 +1,24 @@
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>A series with what was planned for each of its periods.</summary>
+/// <summary>A series with the planned values for each of its periods.</summary>
 /// <param name="Periods">Numbers of the periods, ascending; some may be missing.</param>
-/// <param name="Units">What was sold in each, above 0.</param>
-/// <param name="Planned">What was known beforehand.</param>
+/// <param name="Units">The units sold in each period, above 0.</param>
+/// <param name="Planned">The columns that were known in advance.</param>
 internal sealed record PlannedSeries(int[] Periods, double[] Units, IReadOnlyList<PlannedColumn> Planned)
 {
-    /// <summary>All that was planned for a period: its own columns, then those of what competes with it.</summary>
+    /// <summary>
+    /// Returns the planned values of a period: the series' own, followed by the means of its competitors.
+    /// </summary>
     public double[] PlanOf(int at) =>
         [.. Planned.Select(column => column.Values[at]), .. Planned.Select(column => column.OfOthers[at])];
 
     /// <summary>Reads lines 'unique_id,…', whose other columns are named.</summary>
     /// <param name="file">The file, plain or gzipped.</param>
     /// <param name="time">Column of the period.</param>
-    /// <param name="value">Column of what was sold; periods without any are left out.</param>
-    /// <param name="planned">Columns known beforehand; those above 0 throughout count by their logarithm.</param>
-    /// <param name="within">Column of what series compete in, such as a store; null: with none.</param>
-    /// <exception cref="SetupException">The file is missing or not in the form.</exception>
+    /// <param name="value">The column of units sold. Periods without sales are skipped.</param>
+    /// <param name="planned">The columns known in advance. Those that are always positive are log-transformed.</param>
+    /// <param name="within">The column that groups competing series, such as a store; null for none.</param>
+    /// <exception cref="SetupException">The file is missing or has an invalid format.</exception>
     public static IReadOnlyList<PlannedSeries> Read(
         FileInfo file, string time, string value, string[] planned, string? within)
     {
@@ -56,7 +58,7 @@ internal sealed record PlannedSeries(int[] Periods, double[] Units, IReadOnlyLis
     }
 }
 
-/// <summary>Something that was known beforehand, in each period of a series.</summary>
-/// <param name="Values">Of the series.</param>
-/// <param name="OfOthers">Mean of all that compete with it.</param>
+/// <summary>A value that was known in advance, for each period of a series.</summary>
+/// <param name="Values">The values of the series.</param>
+/// <param name="OfOthers">The mean over all competing series.</param>
 internal sealed record PlannedColumn(double[] Values, double[] OfOthers);

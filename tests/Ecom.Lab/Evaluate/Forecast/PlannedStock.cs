@@ -4,24 +4,26 @@ using Ecom.Algorithms.Inventory;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>Ways to say when to order and up to which stock: that of the forecasting service, and others.</summary>
+/// <summary>
+/// Computes reorder points and order-up-to levels with the forecasting service's method and with baselines.
+/// </summary>
 /// <param name="options">How products are replenished.</param>
 /// <param name="threads">Threads; they never change a level.</param>
-/// <param name="cancellation">Stops it.</param>
+/// <param name="cancellation">Cancels the computation.</param>
 internal sealed class PlannedStock(StockPolicyOptions options, int threads, CancellationToken cancellation)
 {
     private const int Horizon = ShopAtOrigin.Horizon;
     private const int Week = 7;
     private const int PlainDays = 56;
 
-    /// <summary>What the service proposes.</summary>
+    /// <summary>Returns the policies that the service proposes.</summary>
     public StockPolicy[] Served(SeenDemand[] seen)
     {
         var shop = new ShopAtOrigin(seen, cancellation);
         return All(seen, one => shop.Plan(one, options).Stock);
     }
 
-    /// <summary>What a spreadsheet would say: the mean of 56 days, with errors as of a normal distribution.</summary>
+    /// <summary>Returns a spreadsheet baseline: the 56-day mean with normally distributed errors.</summary>
     public StockPolicy[] OfPlainMean(SeenDemand[] seen) => All(seen, one =>
     {
         var late = one.Units.AsSpan(Math.Max(0, one.Units.Length - PlainDays));
@@ -32,7 +34,7 @@ internal sealed class PlannedStock(StockPolicyOptions options, int threads, Canc
     });
 
     /// <summary>
-    /// What the first release proposed: the better of two methods, with a normal distribution of its past errors.
+    /// Returns the policies of the first release: the better of two methods, with normally distributed past errors.
     /// </summary>
     public StockPolicy[] AsReleased(SeenDemand[] seen) => All(seen, one =>
     {

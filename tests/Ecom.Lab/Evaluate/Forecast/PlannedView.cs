@@ -9,7 +9,8 @@ namespace Ecom.Lab.Evaluate.Forecast;
 /// </summary>
 internal sealed class PlannedView
 {
-    // How much effects differ between series, compared with the noise: those of plans, and of their products.
+    // The variance of effects between series, relative to the noise, for planned values and for their interaction
+    // terms.
     private const double CurvedDifferences = 0.03;
     private const double StraightDifferences = 0.3;
     private const double DifferencesOfProducts = 0.005;
@@ -22,7 +23,7 @@ internal sealed class PlannedView
     /// <param name="all">The series.</param>
     /// <param name="last">Last period that is known.</param>
     /// <param name="isCurved">
-    /// Whether responses may be curved. Common effects are then estimated besides a level for each period, and series
+    /// Whether to include quadratic terms. Common effects are then estimated with a level for each period, and series
     /// differ less.
     /// </param>
     public PlannedView(IReadOnlyList<PlannedSeries> all, int last, bool isCurved)
@@ -50,9 +51,9 @@ internal sealed class PlannedView
         }
     }
 
-    /// <summary>Forecasts the logarithm of the units of each period of a series, with its variance.</summary>
+    /// <summary>Forecasts the log units of each period of a series, with the variance.</summary>
     /// <param name="one">The series.</param>
-    /// <param name="ahead">Periods ahead; as many forecasts at the start are 0.</param>
+    /// <param name="ahead">The number of periods ahead. That many initial forecasts are 0.</param>
     public (double Value, double Variance)[] Of(PlannedSeries one, int ahead = 1)
     {
         var expected = new (double, double)[one.Units.Length];
@@ -68,7 +69,7 @@ internal sealed class PlannedView
         return expected;
     }
 
-    // The plans less their usual values, and for curves the products of the series' own ones.
+    // Returns the centred planned values and, for the quadratic model, the pairwise products of the series' own values.
     private double[] Causes(PlannedSeries one, int at)
     {
         double[] plan = [.. one.PlanOf(at).Zip(_usual, (value, usual) => value - usual)];

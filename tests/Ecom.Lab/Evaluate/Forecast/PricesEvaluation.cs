@@ -4,16 +4,16 @@ using Ecom.Simulator;
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// Whether what the forecasting service says of prices is true, on a shop whose truth is known: how demand follows the
-/// price, what a promotion brings, and which list price earns most.
+/// Compares the forecasting service's price estimates with a simulated shop's ground truth: price elasticity, promotion
+/// uplift and the most profitable list price.
 /// </summary>
 internal sealed class PricesEvaluation(PricedHistory shop, string name)
 {
-    // Bounds of 90 and 95 % of a normal distribution, in deviations.
+    // The z-values of two-sided 90 % and 95 % intervals.
     private const double Inner = 1.6449;
     private const double Outer = 1.96;
 
-    // What a unit costs the shop, of today's list price, and how far a price may move: the service's default.
+    // The unit cost as a share of the current list price, and the maximum price change (the service's default).
     private const double Cost = 0.6;
     private const double MostChange = 0.2;
 
@@ -87,7 +87,7 @@ internal sealed class PricesEvaluation(PricedHistory shop, string name)
         answers.Average(answer => Math.Abs(answer.Learnt.Elasticity - answer.Truth.Elasticity)
             <= deviations * answer.Learnt.Deviation ? 1.0 : 0.0);
 
-    // Of the units that a promotion brings beyond those of the same days without it.
+    // Returns the relative error of the estimated promotion uplift.
     private double ErrorOf(PricedProduct truth, PriceResponse estimate, double discount)
     {
         var really = (shop.Advertising * Math.Pow(1 - discount, truth.Elasticity)) - 1;

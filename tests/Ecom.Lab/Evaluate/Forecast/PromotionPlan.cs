@@ -2,13 +2,13 @@ using Ecom.Simulator;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>Promotions of a shop, a category at a time.</summary>
+/// <summary>The promotions of a shop, each for one category.</summary>
 /// <param name="Categories">Category of each product.</param>
 /// <param name="All">The promotions.</param>
 internal sealed record PromotionPlan(
     IReadOnlyDictionary<string, string?> Categories, IReadOnlyList<Promotion> All)
 {
-    /// <summary>Price of a product on each day of a span, over its list price.</summary>
+    /// <summary>Returns the ratio of a product's price to its list price for each day of a period.</summary>
     public double[] RatiosOf(string product, DateOnly first, int days)
     {
         var ratios = new double[days];

@@ -3,22 +3,22 @@ using Ecom.Algorithms.Inventory;
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// The last quarter of a shop, played day by day with every proposal followed. Levels are set once a week from what
-/// was sold; whoever finds no stock does not come back, and is not seen.
+/// Simulates a shop's last quarter day by day, accepting every reorder proposal. Levels are set weekly from observed
+/// sales. Demand during a stock-out is lost and not observed.
 /// </summary>
 internal sealed class QuarterEvaluation(ShopDemand shop, int threads, CancellationToken cancellation)
 {
-    /// <summary>Name of the row of what the service proposes.</summary>
+    /// <summary>The name of the row for the service's proposals.</summary>
     public const string Served = "proposals";
 
     private const int Quarter = 91;
     private const int BetweenPlans = 7;
     private const int ActiveDays = 180;
 
-    // Of a larger shop every second, third … product is played.
+    // Larger shops are sampled by taking every nth product.
     private const int MostProducts = 2_000;
 
-    // A day of a unit on the shelf, and a unit that was asked for in vain.
+    // The cost of holding a unit for a day, and of a unit of lost sales.
     private const double Holding = 1;
     private const double Shortage = 9;
 
@@ -107,7 +107,7 @@ internal sealed class QuarterEvaluation(ShopDemand shop, int threads, Cancellati
             0);
     }
 
-    // Whether there was stock before the quarter is not known: as if there had always been.
+    // Stock before the quarter is unknown, so assume that it never ran out.
     private double?[] Before(int product)
     {
         var sales = new double?[shop.Days];

@@ -2,14 +2,14 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>What a planner knows of a product's demand: sales, without the days on which there was no stock.</summary>
+/// <summary>The observed demand of a product: its sales, excluding days when it was out of stock.</summary>
 /// <param name="Id">The product.</param>
 /// <param name="Category">Its category; null if unknown.</param>
 /// <param name="Units">Units of each day.</param>
 /// <param name="Orders">Orders of the product on the same days.</param>
 /// <param name="Shop">Order lines of the whole shop on the same days.</param>
-/// <param name="Prices">Price of the same days over the list price.</param>
-/// <param name="Planned">Price of the coming days over the list price.</param>
+/// <param name="Prices">The ratio of price to list price on the same days.</param>
+/// <param name="Planned">The ratio of price to list price on the coming days.</param>
 internal sealed record SeenDemand(
     string Id,
     string? Category,
@@ -21,13 +21,13 @@ internal sealed record SeenDemand(
 {
     private const int LongestHistory = 730;
 
-    /// <summary>How it was offered on the same days.</summary>
+    /// <summary>The list price and discount on the same days.</summary>
     public required OfferDay[] Offers { get; init; }
 
     /// <param name="shop">The shop.</param>
-    /// <param name="product">Its place in the shop.</param>
+    /// <param name="product">The index of the product in the shop.</param>
     /// <param name="sales">Units sold on each day of the shop so far; null where there was no stock.</param>
-    /// <param name="horizon">Coming days.</param>
+    /// <param name="horizon">The number of days to forecast.</param>
     public static SeenDemand Of(ShopDemand shop, int product, ReadOnlySpan<double?> sales, int horizon)
     {
         var first = 0;

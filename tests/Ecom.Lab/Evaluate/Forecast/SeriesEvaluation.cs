@@ -2,7 +2,9 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>The protocol of competitions: the end of each series is forecast once, from all before.</summary>
+/// <summary>
+/// Evaluates as forecasting competitions do: the end of each series is forecast once from all earlier values.
+/// </summary>
 internal sealed class SeriesEvaluation(
     string name, IReadOnlyList<HeldOutSeries> series, int threads, CancellationToken cancellation)
 {
@@ -30,7 +32,7 @@ internal sealed class SeriesEvaluation(
     private static SeriesForecast Bare(IForecaster method, HeldOutSeries one) =>
         new(method.Forecast(one.History, one.Future.Length), null);
 
-    // A back-test tells how wide the intervals are, and costs ten times as much as the forecast.
+    // A back-test determines the interval widths, and costs ten times as much as the forecast.
     private static SeriesForecast WithIntervals(HeldOutSeries one)
     {
         var forecast = MethodSelection.Choose(
@@ -80,7 +82,7 @@ internal sealed class SeriesEvaluation(
     private static double SymmetricError(double[] actual, double[] point) => actual.Zip(point).Average(
         pair => pair.First + pair.Second is > 0 and var sum ? 2 * Math.Abs(pair.First - pair.Second) / sum : 0);
 
-    // Null where repeating the season is right throughout the history.
+    // Returns null if the seasonal naive forecast has no error on the history.
     private static double? ScaledError(HeldOutSeries one, double[] point)
     {
         var lag = one.Season < one.History.Length ? one.Season : 1;
@@ -91,6 +93,6 @@ internal sealed class SeriesEvaluation(
     }
 
     /// <param name="Point">Expected values.</param>
-    /// <param name="Intervals">Null where none were asked for.</param>
+    /// <param name="Intervals">The prediction intervals; null if none were requested.</param>
     private sealed record SeriesForecast(double[] Point, DemandForecast? Intervals);
 }

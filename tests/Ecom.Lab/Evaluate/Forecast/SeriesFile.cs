@@ -3,20 +3,22 @@ using Ecom.Import.Tables;
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>A series whose end is to be forecast.</summary>
-/// <param name="History">What is known.</param>
-/// <param name="Future">What came.</param>
+/// <param name="History">The training values.</param>
+/// <param name="Future">The held-out values.</param>
 /// <param name="Season">Periods of a season; 1 is none.</param>
 internal sealed record HeldOutSeries(double[] History, double[] Future, int Season);
 
 /// <summary>Reads series in the long form, a header and lines <c>unique_id,t,y</c>, plain or gzipped.</summary>
 internal static class SeriesFile
 {
-    /// <summary>A competition's parts, with the season of each series in a column <c>freq</c>.</summary>
-    /// <param name="train">What is known.</param>
-    /// <param name="test">What came.</param>
+    /// <summary>
+    /// Reads the training and test files of a competition, with each series' season length in the column <c>freq</c>.
+    /// </summary>
+    /// <param name="train">The training file.</param>
+    /// <param name="test">The test file.</param>
     /// <param name="info">Lines <c>unique_id,…,freq</c>; null: all have <paramref name="season"/>.</param>
     /// <param name="season">Periods of a season.</param>
-    /// <exception cref="SetupException">A file is missing or not in the form, or a series has no past.</exception>
+    /// <exception cref="SetupException">A file is missing or invalid, or a series has no history.</exception>
     public static IReadOnlyList<HeldOutSeries> Read(FileInfo train, FileInfo test, FileInfo? info, int season)
     {
         var known = Read(train);
@@ -31,8 +33,10 @@ internal static class SeriesFile
                 : throw new SetupException($"{info!.Name} has no series {series.Key}, which is in {test.Name}.")))];
     }
 
-    /// <summary>Series whose last periods are held out; shorter ones are left out.</summary>
-    /// <exception cref="SetupException">The file is missing or not in the form, or no series is longer.</exception>
+    /// <summary>Reads series and holds out their last periods. Series that are too short are skipped.</summary>
+    /// <exception cref="SetupException">
+    /// The file is missing or invalid, or no series is longer than the horizon.
+    /// </exception>
     public static IReadOnlyList<HeldOutSeries> Read(FileInfo all, int horizon, int season)
     {
         HeldOutSeries[] series =

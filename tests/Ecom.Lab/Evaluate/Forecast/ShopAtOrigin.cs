@@ -5,7 +5,9 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>What the forecasting service would have learnt of a shop on some day, and its forecasts.</summary>
+/// <summary>
+/// The models that the forecasting service would have trained for a shop on a given day, and their forecasts.
+/// </summary>
 internal sealed class ShopAtOrigin
 {
     /// <summary>Days ahead.</summary>
@@ -35,7 +37,7 @@ internal sealed class ShopAtOrigin
         _model = learning.Fit(_recipe.JudgedDays, cancellation);
     }
 
-    /// <summary>What a product would have sold without promotions.</summary>
+    /// <summary>Returns a product's demand history with promotion effects removed.</summary>
     public DemandHistory AtListPrice(SeenDemand product)
     {
         var sold = new DemandHistory(product.Units, product.Orders, product.Shop)

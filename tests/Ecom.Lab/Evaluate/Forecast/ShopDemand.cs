@@ -3,19 +3,19 @@ using Ecom.Simulator;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>What each product of a shop sold, day by day, from the shop's first sale to its last.</summary>
-/// <param name="Name">Where it is from.</param>
+/// <summary>The daily sales of each product of a shop, from the shop's first sale to its last.</summary>
+/// <param name="Name">The name of the data set.</param>
 /// <param name="FirstDay">The day that every series begins with.</param>
 /// <param name="Products">Units a day: a series a product, in the order of their ids, all of the same length.</param>
 /// <param name="Lines">Order lines a day.</param>
 internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<double[]> Products, double[] Lines)
 {
-    // An order of more units than ten times what four in five orders of the product have at most is set aside.
+    // An order is excluded as bulk if it exceeds ten times the product's 80th-percentile order size.
     private const int Bulk = 10;
     private const double UsualShare = 0.8;
     private const int FewOrders = 5;
 
-    // Lines whose median is taken for the list price: single customers pay less or more.
+    // The list price is the median of this many recent lines, because individual customers pay more or less.
     private const int PricedLines = 9;
 
     /// <summary>The products' ids, in the order of <see cref="Products"/>.</summary>
@@ -24,10 +24,10 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
     /// <summary>Order lines of each product and day, in the order of <see cref="Products"/>.</summary>
     public required IReadOnlyList<double[]> Orders { get; init; }
 
-    /// <summary>List price of each product and day as it was known by then, likewise; 0 if it was not.</summary>
+    /// <summary>The list price of each product as known on each day, in the same order; 0 if unknown.</summary>
     public required IReadOnlyList<float[]> ListPrices { get; init; }
 
-    /// <summary>What was on sale when, as a planner tells it beforehand; null if that is not known.</summary>
+    /// <summary>The promotions as planned in advance; null if unknown.</summary>
     public PromotionPlan? Promotions { get; init; }
 
     /// <summary>Days of every series.</summary>
@@ -38,8 +38,8 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
     public static ShopDemand OfRetail(FileInfo file) => From(file.Name, ReadRetail(file));
 
     /// <summary>
-    /// The same without orders that are unusually large, as the forecasting service sets them aside: whoever wants a
-    /// thousand at once asks first, and does not take them off the shelf.
+    /// Reads the sales without unusually large orders, as the forecasting service does. Bulk buyers arrange their
+    /// orders in advance and are not served from stock.
     /// </summary>
     /// <exception cref="SetupException">The file is missing, not in the format, or holds no sale.</exception>
     public static ShopDemand OfRetailShelves(FileInfo file) => From(
@@ -53,7 +53,7 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, IReadOnlyList<
             return product.Where(line => line.Units <= most);
         }));
 
-    /// <summary>The sales of the shop that <c>./ecom demo</c> invents for an end.</summary>
+    /// <summary>Returns the sales of the shop that <c>./ecom demo</c> simulates, up to an end date.</summary>
     public static ShopDemand OfSimulation(ShopOptions options, DateOnly end)
     {
         var shop = ShopSimulator.Generate(options, new DateTimeOffset(end, TimeOnly.MinValue, TimeSpan.Zero));

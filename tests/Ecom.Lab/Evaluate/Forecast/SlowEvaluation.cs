@@ -3,8 +3,8 @@ using Ecom.Algorithms.Forecasting;
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
-/// Series that are mostly zero: judged by their quantiles, since always zero has the least absolute error. Only series
-/// as long as the longest count; those with gaps are shorter.
+/// Evaluates mostly-zero series by their quantiles, since always forecasting zero would minimise the absolute error.
+/// Only series of full length are used, because those with gaps are shorter.
 /// </summary>
 internal sealed class SlowEvaluation(string name, IReadOnlyList<HeldOutSeries> all)
 {
@@ -13,7 +13,7 @@ internal sealed class SlowEvaluation(string name, IReadOnlyList<HeldOutSeries> a
 
     private readonly HeldOutSeries[] _series = Complete(all);
 
-    /// <summary>Whether more than half of the periods brought nothing.</summary>
+    /// <summary>Returns whether more than half of the periods have no sales.</summary>
     public static bool Suits(IReadOnlyList<HeldOutSeries> series) =>
         2 * series.Sum(one => one.History.Count(value => value == 0)) > series.Sum(one => one.History.Length);
 

@@ -1,6 +1,6 @@
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>The stock of one product, day by day. What is not there when it is asked for is not sold later.</summary>
+/// <summary>Simulates the stock of one product day by day. Unmet demand is lost.</summary>
 /// <param name="leadTime">Whole days between the evening of an order and the morning on which it is on sale.</param>
 /// <param name="stock">Units on hand at the start.</param>
 internal sealed class StockLedger(int leadTime, double stock)
@@ -11,22 +11,22 @@ internal sealed class StockLedger(int leadTime, double stock)
     /// <summary>Units on hand.</summary>
     public double OnHand { get; private set; } = stock;
 
-    /// <summary>Units on hand and under way.</summary>
+    /// <summary>The units on hand and on order.</summary>
     public double Position => OnHand + _underWay.Sum(order => order.Units);
 
-    /// <summary>Units that were asked for in vain.</summary>
+    /// <summary>The units of lost sales.</summary>
     public double Lost { get; private set; }
 
     /// <summary>Orders placed.</summary>
     public int Orders { get; private set; }
 
-    /// <summary>Orders that have come.</summary>
+    /// <summary>The number of orders delivered.</summary>
     public int Deliveries { get; private set; }
 
-    /// <summary>Those until which the stock lasted: nobody had asked in vain since the one before.</summary>
+    /// <summary>The number of deliveries with no lost sales since the previous one.</summary>
     public int Lasted { get; private set; }
 
-    /// <summary>A day: first comes what is due, then the customers.</summary>
+    /// <summary>Simulates a day: due deliveries arrive first, and then demand is served.</summary>
     /// <returns>Units sold; null if there were none to sell.</returns>
     public double? Pass(int day, double demand)
     {

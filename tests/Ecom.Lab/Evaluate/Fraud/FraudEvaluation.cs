@@ -2,7 +2,7 @@ using Ecom.Algorithms.Fraud;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>What is measured.</summary>
+/// <summary>The options of a fraud evaluation.</summary>
 internal sealed record FraudOptions
 {
     public required string Transactions { get; init; }
@@ -10,7 +10,7 @@ internal sealed record FraudOptions
     /// <summary>First day of the first of the four test weeks; null: see <see cref="FraudEvaluation"/>.</summary>
     public DateOnly? FirstWeek { get; init; }
 
-    /// <summary>How many payments <c>--online</c> plays; null for all.</summary>
+    /// <summary>The number of payments that <c>--online</c> replays; null for all.</summary>
     public int? Payments { get; init; }
 
     public required int Threads { get; init; }
@@ -18,10 +18,11 @@ internal sealed record FraudOptions
     public required int Seed { get; init; }
 }
 
-/// <summary>The handbook's protocol: four test weeks, each with models of what was known before it.</summary>
+/// <summary>
+/// Runs the Fraud-Detection-Handbook's protocol: four test weeks, each with models trained on earlier data.
+/// </summary>
 /// <remarks>
-/// The first test week begins on 2018-08-08 as in the handbook, or four weeks before the end of a file that does not
-/// reach so far.
+/// The first test week starts on 2018-08-08 as in the handbook, or four weeks before the end of a shorter file.
 /// </remarks>
 internal sealed class FraudEvaluation(FraudOptions options, Action<string> report, CancellationToken cancellation)
 {
@@ -65,7 +66,7 @@ internal sealed class FraudEvaluation(FraudOptions options, Action<string> repor
         new FraudTraining(file, PaymentMatrix.Replay(file, report, cancellation), options, cancellation)
             .Calibrated(WeeksOf(file)[0]);
 
-    // Each payment with its reasons, as it is served.
+    // Scores each payment with its reasons, as the service does.
     private Func<double[]> Served(
         FraudModel model, PaymentMatrix matrix, FraudWeek week, Dictionary<FraudWeek, double[]> odd) => () =>
     {

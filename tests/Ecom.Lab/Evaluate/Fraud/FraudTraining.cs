@@ -4,12 +4,12 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>Fits models of a test week, on labels only that had arrived before it.</summary>
+/// <summary>Fits the models of a test week, using only labels that had arrived before it.</summary>
 /// <remarks>Features and settings were chosen on the weeks 2018-07-04 to 2018-07-25 of the handbook's file.</remarks>
 internal sealed class FraudTraining(
     TransactionFile file, PaymentMatrix matrix, FraudOptions options, CancellationToken cancellation)
 {
-    /// <summary>Days of the file that fill the windows before the first payment that is learnt from.</summary>
+    /// <summary>The number of initial days that only fill the feature windows and are not used for training.</summary>
     public const int WarmDays = 37;
 
     private readonly FraudRecipe _recipe = new()
@@ -37,16 +37,16 @@ internal sealed class FraudTraining(
     }
 
     /// <summary>
-    /// The default model: boosted trees of all that was known, calibrated on the last two weeks of it.
+    /// Fits the default model: boosted trees on all available data, calibrated on its last two weeks.
     /// </summary>
-    /// <remarks>The recipe that the training service follows.</remarks>
+    /// <remarks>This is the configuration that the training service uses.</remarks>
     public FraudModel Calibrated(FraudWeek week) => _recipe.Fit(
         matrix.ToTable(file, file.DayOf(0) + WarmDays),
         week.FirstDay * TimeSpan.MillisecondsPerDay,
         report: null,
         cancellation);
 
-    /// <summary>The share of frauds among all that was known: what a calibration must beat.</summary>
+    /// <summary>Returns the fraud rate in the available data, which is the baseline for calibration.</summary>
     public double BaseRate(FraudWeek week) => LabelsOf(week.RowsOf(file.DayOf(0), week.FirstDay - 7))
         .Average(isFraud => isFraud ? 1.0 : 0);
 

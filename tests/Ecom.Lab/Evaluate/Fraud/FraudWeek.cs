@@ -4,8 +4,8 @@ namespace Ecom.Lab.Evaluate.Fraud;
 
 /// <summary>A test week of the handbook's protocol, and the weeks before it.</summary>
 /// <remarks>
-/// The handbook trains on the seven days that end seven days (the delay of labels) before the test week. From each
-/// test day the cards are left out that were defrauded in training, or until eight days before the test day.
+/// The handbook trains on the seven days that end seven days (the label delay) before the test week. Each test day
+/// excludes the cards that were defrauded in training or up to eight days before that day.
 /// </remarks>
 internal sealed class FraudWeek
 {
@@ -38,19 +38,19 @@ internal sealed class FraudWeek
     /// <summary>First day of the test week, counted from 1970.</summary>
     public int FirstDay { get; }
 
-    /// <summary>Its name.</summary>
+    /// <summary>The first day as yyyy-MM-dd.</summary>
     public string Name => DateOnly.FromDateTime(DateTime.UnixEpoch).AddDays(FirstDay).ToString("yyyy-MM-dd");
 
     /// <summary>Payments of the handbook's training week.</summary>
     public int[] Train { get; }
 
-    /// <summary>Payments that are judged.</summary>
+    /// <summary>The payments that are evaluated.</summary>
     public int[] Test { get; }
 
-    /// <summary>Judges scores of them.</summary>
+    /// <summary>Computes metrics from the scores of the test payments.</summary>
     public FraudJudge Judge { get; }
 
-    /// <summary>The payments from one day to before another.</summary>
+    /// <summary>Returns the payments from one day (inclusive) to another (exclusive).</summary>
     public int[] RowsOf(int fromDay, int toDay)
     {
         var (begin, end) = (_file.FirstOf(fromDay), _file.FirstOf(toDay));

@@ -3,8 +3,8 @@ using System.Globalization;
 namespace Ecom.Lab.Evaluate.Fraud;
 
 /// <summary>
-/// Whether what the fraud service would have served is bit for bit what the evaluation computes, and whether one lost
-/// event would be noticed.
+/// Verifies that the fraud service's online vectors and scores equal the offline ones bit for bit, and that one lost
+/// event would be detected.
 /// </summary>
 internal static class OnlineEvaluation
 {
@@ -43,7 +43,7 @@ internal static class OnlineEvaluation
             .Sum(pair => double.Parse(pair.Value, CultureInfo.InvariantCulture));
     }
 
-    // Of each kind of key: how many, and how large they are in memory.
+    // Returns the count and memory size of each kind of key.
     private static async Task<string> SizesAsync(TransientRedis redis)
     {
         var database = redis.Connection.GetDatabase();

@@ -7,10 +7,12 @@ using StackExchange.Redis;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>Plays a file through Redis as the fraud service does, and compares with the replay in memory.</summary>
+/// <summary>
+/// Replays a file through Redis as the fraud service does, and compares it with the in-memory replay.
+/// </summary>
 /// <remarks>
-/// Payments go in groups whose members share neither customer nor terminal, with each other nor with a label that
-/// arrives between them: so one read before the group gives each of them exactly the earlier events.
+/// Payments are processed in groups whose members share no customer or terminal with each other or with a label that
+/// arrives between them. So a single read before the group gives each payment exactly its earlier events.
 /// </remarks>
 /// <param name="file">The payments.</param>
 /// <param name="connection">An empty Redis.</param>
@@ -20,12 +22,12 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
     private const int MostPayments = 200;
     private readonly EventClock _clock = new();
 
-    /// <summary>Plays payments from the first one on.</summary>
-    /// <param name="count">How many.</param>
+    /// <summary>Replays payments from the start of the file.</summary>
+    /// <param name="count">The number of payments.</param>
     /// <param name="generation">A generation that is not used yet.</param>
     /// <param name="lost">A payment that never reaches Redis; null for none.</param>
-    /// <param name="report">Called with each twentieth.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="report">Receives progress every 5 %.</param>
+    /// <param name="cancellation">Cancels the replay.</param>
     public async Task<OnlineResult> RunAsync(
         int count, int generation, int? lost, Action<string> report, CancellationToken cancellation)
     {
@@ -113,7 +115,7 @@ internal sealed class OnlineReplay(TransactionFile file, ConnectionMultiplexer c
     private static bool Same(ReadOnlySpan<double> left, ReadOnlySpan<double> right) =>
         MemoryMarshal.AsBytes(left).SequenceEqual(MemoryMarshal.AsBytes(right));
 
-    // What happens one after the other without one of the payments seeing another event of the group.
+    // A run of consecutive events in which no payment depends on an earlier event of the run.
     private sealed class Group
     {
         private readonly HashSet<EntityKey> _touched = [];

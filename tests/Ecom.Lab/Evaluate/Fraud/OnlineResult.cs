@@ -1,11 +1,11 @@
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>How the vectors from Redis compare with those of the replay.</summary>
+/// <summary>The result of comparing the vectors from Redis with those of the in-memory replay.</summary>
 internal sealed record OnlineResult
 {
     public int Compared { get; init; }
 
-    /// <summary>Vectors of which any bit differs.</summary>
+    /// <summary>The number of vectors that differ in any bit.</summary>
     public int Differing { get; init; }
 
     public int DifferingScores { get; init; }

@@ -4,17 +4,17 @@ using Ecom.Features.Payments;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>The feature vectors of a file's payments, as the live engine gives them.</summary>
+/// <summary>The feature vectors of a file's payments, computed by the live engine.</summary>
 /// <remarks>
-/// The payments are replayed in the order of time; the label of each arrives as an event of its own, a fixed delay
-/// later. So a vector sees what was known just before its payment, and nothing else.
+/// Payments are replayed in time order, and each label arrives as a separate event after a fixed delay. So a vector
+/// includes only what was known just before its payment.
 /// </remarks>
 internal sealed class PaymentMatrix
 {
-    /// <summary>After how long it is known whether a payment was fraud: 7 days, as the handbook has it.</summary>
+    /// <summary>The delay until a payment's label is known: 7 days, as in the handbook.</summary>
     public static readonly TimeSpan LabelDelay = TimeSpan.FromDays(7);
 
-    // The file knows customers, terminals and amounts: what is made of anything else is the same for all payments.
+    // The file has only customers, terminals and amounts, so features of anything else are constant.
     private static readonly string[] _unknown =
         ["card", "device", "ip_", "countr", "failures", "order", "seen", "travel"];
 
@@ -28,7 +28,7 @@ internal sealed class PaymentMatrix
 
     private PaymentMatrix(float[] values) => _values = values;
 
-    /// <summary>The features of a payment that the file tells something about.</summary>
+    /// <summary>The names of the features that the file provides data for.</summary>
     public static IReadOnlyList<string> Names { get; } =
         Array.ConvertAll(_columns, column => PaymentRisk.Names[column]);
 
@@ -36,7 +36,7 @@ internal sealed class PaymentMatrix
     public static int[] Handbook { get; } =
         [.. PaymentRisk.Handbook.Select(column => Array.IndexOf(_columns, column))];
 
-    /// <summary>Positions of the features that no label enters.</summary>
+    /// <summary>The positions of the features that do not depend on labels.</summary>
     public static int[] Unlabelled { get; } =
         [.. Enumerable.Range(0, _columns.Length).Where(at => PaymentRisk.Unlabelled.Contains(_columns[at]))];
 
@@ -47,7 +47,7 @@ internal sealed class PaymentMatrix
     /// <summary>The vector of a payment, in the order of <see cref="Names"/>.</summary>
     public ReadOnlySpan<float> Row(int at) => _values.AsSpan(at * Width, Width);
 
-    /// <summary>Some columns of some rows, row by row.</summary>
+    /// <summary>Returns the selected rows and columns in row-major order.</summary>
     public float[] Take(ReadOnlySpan<int> rows, IReadOnlyList<int> columns)
     {
         var taken = new float[rows.Length * columns.Count];
@@ -63,7 +63,7 @@ internal sealed class PaymentMatrix
         return taken;
     }
 
-    /// <summary>The payments from a day on, each with the arrival of its label.</summary>
+    /// <summary>Returns the payments from a day onwards, with the arrival times of their labels.</summary>
     public FraudTable ToTable(TransactionFile file, int fromDay)
     {
         var begin = file.FirstOf(fromDay);
@@ -79,7 +79,7 @@ internal sealed class PaymentMatrix
 
     /// <summary>Replays a file.</summary>
     /// <param name="file">The payments.</param>
-    /// <param name="report">Called with each tenth.</param>
+    /// <param name="report">Receives progress messages.</param>
     /// <param name="cancellation">Stops the replay.</param>
     public static PaymentMatrix Replay(
         TransactionFile file, Action<string> report, CancellationToken cancellation)

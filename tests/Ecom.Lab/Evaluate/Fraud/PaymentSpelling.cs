@@ -3,15 +3,17 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>How a file of payments writes amounts and times.</summary>
-/// <param name="Point">What stands before the fraction.</param>
-/// <param name="Dates">What stands first in a date.</param>
+/// <summary>The number and date formats of a payment file.</summary>
+/// <param name="Point">The decimal separator.</param>
+/// <param name="Dates">The order of day and month.</param>
 /// <param name="IsInvariant">Whether no date contradicts the invariant culture, which has the month first.</param>
 internal sealed record PaymentSpelling(char Point, DateOrder Dates, bool IsInvariant)
 {
-    /// <summary>What one row leaves open, as 05/03/2018, all of them may tell.</summary>
-    /// <remarks>If they don't, commas between fields stand for the American way, which is reported.</remarks>
-    /// <exception cref="SetupException">The file leaves it open and has other separators.</exception>
+    /// <summary>Detects the formats from all rows, since a single value such as 05/03/2018 may be ambiguous.</summary>
+    /// <remarks>
+    /// If they remain ambiguous, a comma-separated file is assumed to use US formats, and this is reported.
+    /// </remarks>
+    /// <exception cref="SetupException">The formats are ambiguous and the file is not comma-separated.</exception>
     public static PaymentSpelling Find(string path, string[] columns, int time, int amount, Action<string>? report)
     {
         var spelling = new Spelling();
@@ -35,7 +37,9 @@ internal sealed record PaymentSpelling(char Point, DateOrder Dates, bool IsInvar
         return new PaymentSpelling(point, dates, dates == DateOrder.MonthFirst || spelling.OpenDate is null);
     }
 
-    /// <summary>Reads a time as an import does, or a rarer form that states its year: "2018-04-01 10 PM".</summary>
+    /// <summary>
+    /// Parses a time as an import does, or in a rarer format that includes the year, such as "2018-04-01 10 PM".
+    /// </summary>
     public bool TryReadTime(ReadOnlySpan<char> text, out DateTimeOffset time) =>
         TimeText.TryRead(text, Dates, TimeZoneInfo.Utc, out time)
         || (IsInvariant

@@ -3,7 +3,7 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>Card payments with their truth, in the order of time: the form of the Fraud-Detection-Handbook.</summary>
+/// <summary>Labelled card payments in time order, in the format of the Fraud-Detection-Handbook.</summary>
 internal sealed record TransactionFile
 {
     private static readonly string[] _columns =
@@ -35,7 +35,7 @@ internal sealed record TransactionFile
     /// <summary>The UTC day of a payment, counted from 1970.</summary>
     public int DayOf(int at) => (int)(AtMs[at] / TimeSpan.MillisecondsPerDay);
 
-    /// <summary>The first payment of a day or later.</summary>
+    /// <summary>Returns the index of the first payment on or after a day.</summary>
     public int FirstOf(int day)
     {
         var at = Array.BinarySearch(AtMs, day * TimeSpan.MillisecondsPerDay);
@@ -50,8 +50,10 @@ internal sealed record TransactionFile
 
     /// <summary>Reads a table whose header names the columns, in any order.</summary>
     /// <param name="path">The file.</param>
-    /// <param name="report">Called with what is assumed where the file leaves it open.</param>
-    /// <exception cref="SetupException">Something is missing or wrong; the message names file and line.</exception>
+    /// <param name="report">Receives the assumptions made about ambiguous formats.</param>
+    /// <exception cref="SetupException">
+    /// The file is missing or invalid. The message names the file and line.
+    /// </exception>
     public static TransactionFile Read(string path, Action<string>? report = null)
     {
         var (customers, terminals) = (new IdIndex(), new IdIndex());

@@ -3,7 +3,7 @@ using StackExchange.Redis;
 
 namespace Ecom.Lab.Evaluate.Fraud;
 
-/// <summary>A private Redis for the time of one evaluation: nothing is left of it.</summary>
+/// <summary>A temporary private Redis for one evaluation, which is deleted on disposal.</summary>
 internal sealed class TransientRedis : IAsyncDisposable
 {
     private readonly InstanceDirectory _instance;
@@ -15,7 +15,7 @@ internal sealed class TransientRedis : IAsyncDisposable
     public ConnectionMultiplexer Connection { get; }
 
     /// <summary>Starts one, installing the package where permitted.</summary>
-    /// <exception cref="SetupException">It does not start; says what to do.</exception>
+    /// <exception cref="SetupException">Redis does not start. The message suggests a remedy.</exception>
     public static async Task<TransientRedis> StartAsync(Action<string> report, CancellationToken cancellation)
     {
         await DebianPackages.EnsureAsync([RedisServer.Name], report, cancellation);

@@ -51,7 +51,7 @@ public sealed class AssociationRulesTests
     [Fact]
     public void A_planted_affinity_is_the_best_rule_and_independent_items_have_lift_one()
     {
-        // Item 0 half of the time, 1 half of the time and independent, 2 always and only with 0 and 1.
+        // Items 0 and 1 each occur independently in half of the baskets. Item 2 occurs exactly when both do.
         var baskets = Enumerable.Range(0, 400)
             .Select(n => new[] { n % 2 == 0 ? 0 : -1, n / 2 % 2 == 0 ? 1 : -1, n % 4 == 0 ? 2 : -1 })
             .Select(items => items.Where(item => item >= 0).ToArray())
@@ -129,7 +129,8 @@ public sealed class AssociationRulesTests
     [Fact]
     public void Conviction_and_the_test_against_chance_are_those_of_the_textbook()
     {
-        // Fisher's tea: 8 cups, 4 with milk first, the taster names 4 and 3 are right: 17 of 70 ways are as good.
+        // Fisher's tea test: of 8 cups, 4 have milk first. The taster picks 4 and gets 3 right. 17 of 70 choices are at
+        // least as good.
         int[][] cups = [[0, 1], [0, 1], [0, 1], [0], [1], [], [], []];
 
         var rule = Rules(cups, least: 1, confidence: 0.1).Single(rule => rule.Consequent == 1);

@@ -11,7 +11,7 @@ public sealed class BinaryMetricsTests
     private static readonly Gen<(int, bool)[]> _rows = Gen.Select(Gen.Int[0, 9], Gen.Bool).Array[2, 60]
         .Where(rows => rows.DistinctBy(row => row.Item2).Count() == 2);
 
-    // The example of scikit-learn's documentation of both.
+    // The example from scikit-learn's documentation of both metrics.
     [Fact]
     public void The_documented_example_gives_its_area_and_precision()
     {

@@ -23,7 +23,8 @@ public sealed class CalibrationTests
     [Fact]
     public void Classes_that_the_margins_part_give_no_certainty()
     {
-        // 160 others below zero, 40 positives from zero on. Worked out apart, by Newton's method on Platt's targets.
+        // 160 negatives below zero and 40 positives from zero on. Computed independently by Newton's method on Platt's
+        // targets.
         var margins = Enumerable.Range(0, 200).Select(at => (at - 160) * 0.05).ToArray();
         var found = PlattCalibration.Fit(margins, Array.ConvertAll(margins, margin => margin >= 0));
 

@@ -24,7 +24,7 @@ public sealed class GradientBoostingTests
     [Fact]
     public void One_step_is_the_optimum_worked_out_by_hand()
     {
-        // Half are positive: p = ½, each slope ±½, each bend ¼. A leaf of ten positives: 10 · ½ / (10 · ¼ + 1).
+        // Half are positive: p = ½, each gradient ±½, each Hessian ¼. A leaf of ten positives: 10 · ½ / (10 · ¼ + 1).
         var rows = Enumerable.Range(0, 40).Select(row => (float)(1 + (row / 10))).ToArray();
         var model = GradientBoosting.Fit(
             rows, 1, [.. rows.Select(value => value > 2)], new GradientBoostingOptions { Trees = 1, LearningRate = 1 });
@@ -93,7 +93,7 @@ public sealed class GradientBoostingTests
     [Fact]
     public void Fits_of_other_numbers_of_threads_may_run_at_once()
     {
-        // Mostly zeros, which LightGBM keeps by thread.
+        // Mostly zeros, which LightGBM buffers per thread.
         var dice = new Random(5);
         float[] rows = [.. Enumerable.Range(0, 30_000).Select(_ => dice.Next(20) == 0 ? dice.NextSingle() : 0)];
         bool[] labels = [.. rows.Chunk(Features).Select(row => row.Sum() > 0.1)];
@@ -133,7 +133,7 @@ public sealed class GradientBoostingTests
     [Fact]
     public void The_limits_of_a_tree_are_kept()
     {
-        // One split a tree cannot tell an interaction.
+        // One split per tree cannot capture an interaction.
         var stumps = Fit(_options with { Leaves = 2 });
         var shallow = Fit(_options with { Depth = 1 });
 
@@ -209,7 +209,7 @@ public sealed class GradientBoostingTests
     private static TreeEnsemble Fit(GradientBoostingOptions options) =>
         GradientBoosting.Fit(_planted.Rows, Features, _planted.Labels, options);
 
-    // Positive if both of the first two are great or both small; a missing first one counts as great.
+    // A row is positive if its first two features are both large or both small. A missing first value counts as large.
     private static (float[] Rows, bool[] Labels) Planted(int count)
     {
         var random = new Random(5);

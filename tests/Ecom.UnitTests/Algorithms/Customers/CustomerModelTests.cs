@@ -3,7 +3,9 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.UnitTests.Algorithms.Customers;
 
-/// <summary>A shop of which a third of the customers buys about every 20 days for 100, the others yearly.</summary>
+/// <summary>
+/// Uses a shop in which a third of the customers spend 100 about every 20 days, and the others buy once a year.
+/// </summary>
 public sealed class CustomerModelTests
 {
     private const long Day = 86_400_000;
@@ -70,7 +72,7 @@ public sealed class CustomerModelTests
         Assert.Throws<CustomerDataException>(() => Fit([]));
     }
 
-    // Those who look around order within the month, the others stay away; both have ordered alike.
+    // Customers who visit order within the month and the others do not. Both groups have the same order history.
     [Fact]
     public void Visits_tell_what_orders_do_not_and_none_counts_before_it_is_known()
     {
@@ -113,7 +115,7 @@ public sealed class CustomerModelTests
     private static CustomerModel Fit(CustomerOrder[][] shop) =>
         _recipe.Fit([.. shop.Select(orders => new CustomerPast(orders, []))], Now);
 
-    // One order long ago for all; in some months they come by, and order a week later.
+    // Every customer has one old order. In some months they visit, and order a week later.
     private static CustomerPast VisitorOf(int customer)
     {
         var random = new Random(customer);

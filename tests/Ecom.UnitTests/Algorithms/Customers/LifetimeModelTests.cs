@@ -3,7 +3,7 @@ using MathNet.Numerics;
 
 namespace Ecom.UnitTests.Algorithms.Customers;
 
-/// <summary>Against figures that were published for CDNOW, and on cohorts whose truth is known.</summary>
+/// <summary>Checks the models against published CDNOW figures and against cohorts with known parameters.</summary>
 public sealed class LifetimeModelTests
 {
     private const double Weeks = 39;

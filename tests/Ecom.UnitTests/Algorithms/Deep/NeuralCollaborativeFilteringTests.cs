@@ -4,7 +4,7 @@ using Ecom.UnitTests.Algorithms.Recommendation;
 
 namespace Ecom.UnitTests.Algorithms.Deep;
 
-// One after the other: libtorch's random numbers belong to the process.
+// Run in sequence, because libtorch's random state is global to the process.
 [Collection("libtorch")]
 public sealed class NeuralCollaborativeFilteringTests
 {
@@ -43,7 +43,7 @@ public sealed class NeuralCollaborativeFilteringTests
             model.Score(History.Of(data, user), ours);
             for (var item = 0; item < 20; item++)
             {
-                // Ours are relative to an item drawn at random: log 4, for four of them to each true one.
+                // Our scores are relative to a random item, which adds log 4 for the four negatives per positive.
                 Assert.Equal(theirs[(user * 20) + item] + Math.Log(4), ours[item], 1e-4);
             }
         }

@@ -4,8 +4,9 @@ using Ecom.Build;
 
 namespace Ecom.UnitTests.Algorithms.Deep;
 
-/// <summary>That libtorch loads after the build, also where the system's C++ library is older, and what is said where
-/// it does not.</summary>
+/// <summary>
+/// Tests that libtorch loads after the build, even with an older system C++ library, and the error when it does not.
+/// </summary>
 public sealed class TorchRuntimeTests
 {
     private static readonly string[] _system = ["/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu", "/usr/lib64"];

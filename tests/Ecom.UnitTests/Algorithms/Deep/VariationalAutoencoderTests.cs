@@ -4,7 +4,7 @@ using Ecom.UnitTests.Algorithms.Recommendation;
 
 namespace Ecom.UnitTests.Algorithms.Deep;
 
-// One after the other: libtorch's random numbers belong to the process.
+// Run in sequence, because libtorch's random state is global to the process.
 [Collection("libtorch")]
 public sealed class VariationalAutoencoderTests
 {
@@ -54,7 +54,7 @@ public sealed class VariationalAutoencoderTests
             var logits = theirs.AsSpan(user * 20, 20);
             for (var item = 1; item < 20; item++)
             {
-                // Ours are relative to the mean likelihood of an item: a constant a user.
+                // Our scores are relative to the mean likelihood of an item, so they differ by a constant per user.
                 Assert.Equal(logits[item] - logits[0], ours[item] - ours[0], 1e-4);
             }
         }

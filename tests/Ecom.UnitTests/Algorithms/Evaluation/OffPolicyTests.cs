@@ -4,7 +4,7 @@ namespace Ecom.UnitTests.Algorithms.Evaluation;
 
 public sealed class OffPolicyTests
 {
-    // Chance of a reward for each of four actions; the judged policy takes the last one.
+    // The probability of a reward for each of four actions. The target policy takes the last one.
     private static readonly double[] _rates = [0.02, 0.05, 0.10, 0.20];
 
     [Fact]

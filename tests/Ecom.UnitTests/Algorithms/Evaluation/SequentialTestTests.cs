@@ -19,7 +19,7 @@ public sealed class SequentialTestTests
         Assert.Equal(expected, interval.High - interval.Mean, 1e-9);
         Assert.Equal(expected, interval.Mean - interval.Low, 1e-9);
 
-        // A fixed-size interval has 1.96 / √n: looking at all times costs about half as much again.
+        // A fixed-size interval has radius 1.96 / √n. Continuous monitoring widens it by about half.
         Assert.InRange(expected / (1.96 / Math.Sqrt(1_000)), 1.3, 1.7);
     }
 
@@ -143,7 +143,7 @@ public sealed class SequentialTestTests
     public void Arguments_out_of_range_are_refused(double alpha, double planned) =>
         Assert.ThrowsAny<ArgumentException>(() => SequentialTest.OfMean(new ArmSample(200, 0, 1), alpha, planned));
 
-    // Looks after every tenth visitor; null when it never decides.
+    // Checks the result after every tenth visitor. Returns null if it never becomes significant.
     private static SequentialDifference? Peek(
         Random random, double control, double treatment, int visitors, bool fixedSize = false)
     {

@@ -3,7 +3,7 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 
-/// <summary>A shop in which half of the products grow by one percent a day and the others shrink.</summary>
+/// <summary>Uses a shop in which half of the products grow by one percent a day and the others shrink.</summary>
 public sealed class DemandLearningTests
 {
     private const int Products = 650;
@@ -108,7 +108,7 @@ public sealed class DemandLearningTests
         Assert.True(known < 0.95 * unknown, $"{known / unknown:0.00} of the error without orders");
     }
 
-    // One order in ten is of thirty pieces; each sixty days other people like the product.
+    // One order in ten is for thirty units. The product's popularity changes every sixty days.
     private static (DemandHistory Sold, double Expected) SalesOf(Random random)
     {
         var (units, orders, rate) = (new double[Days], new double[Days], 0.0);
@@ -133,7 +133,7 @@ public sealed class DemandLearningTests
         return learning.Fit(JudgedDays);
     }
 
-    // All but the last four weeks; everybody buys one piece.
+    // All days except the last four weeks, with one unit per order.
     private static DemandHistory Known(double[] units) =>
         new(units[..^Horizon], units[..^Horizon], _shop[..(units.Length - Horizon)]);
 

@@ -4,7 +4,7 @@ using Ecom.Algorithms.Inventory;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 
-/// <summary>Which methods a product gets, and what a day that is not over does to its forecast.</summary>
+/// <summary>Tests which methods a product gets, and how an unfinished day affects its forecast.</summary>
 public sealed class DemandMethodsTests
 {
     private static readonly DemandRecipe _recipe = new(28, 56);
@@ -91,7 +91,7 @@ public sealed class DemandMethodsTests
             iter: 15,
             threads: 1);
 
-    // One order of 4 per day: 8 more are within chance, and an order counts with at most 12.
+    // One order of 4 units per day. Up to 8 more are noise, and an order counts with at most 12.
     [Theory]
     [InlineData(1, 1, 1, 0)]
     [InlineData(12, 3, 1, 0)]

@@ -2,7 +2,7 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 
-/// <summary>How wide the interval of a total is.</summary>
+/// <summary>Tests the width of the interval of a total.</summary>
 public sealed class ErrorCorrelationTests
 {
     [Fact]
@@ -13,7 +13,7 @@ public sealed class ErrorCorrelationTests
         Assert.Equal(0, Of([1, -1], [-1, 1]).Fit());
         Assert.Null(Of([3, -1, 2]).Fit());
 
-        // 3 and 4 make 5 where each errs by itself, and 7 where they go together.
+        // Deviations of 3 and 4 combine to 5 if independent, and to 7 if fully correlated.
         Assert.Equal(5, ErrorCorrelation.DeviationOf(7, 25, 0));
         Assert.Equal(7, ErrorCorrelation.DeviationOf(7, 25, 1));
     }

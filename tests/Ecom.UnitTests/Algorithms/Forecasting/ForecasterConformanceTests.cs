@@ -3,7 +3,7 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 
-/// <summary>What every method must keep, on any series.</summary>
+/// <summary>Checks the properties that every forecasting method must have on any series.</summary>
 public sealed class ForecasterConformanceTests
 {
     public static TheoryData<string> Methods =>

@@ -56,7 +56,7 @@ public sealed class NewProductsTests
         var all = new NewProducts();
         for (var product = 0; product < 12; product++)
         {
-            // What began before the shop was known, and a day that only a first one has.
+            // Adds a product that predates the shop's history, and a value that occurs only on a first day.
             all.Add(_tea, Enumerable.Repeat(100.0, 300).ToArray());
             all.Add(_tea, [70, .. Enumerable.Repeat(3.0, 60)]);
             all.Add(_dearTea, [70, .. Enumerable.Repeat(6.0, 60)]);

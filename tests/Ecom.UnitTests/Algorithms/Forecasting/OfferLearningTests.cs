@@ -3,7 +3,9 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 
-/// <summary>Shops in which something that a product's own sales don't show yet decides its next weeks.</summary>
+/// <summary>
+/// Uses shops in which a product's next weeks depend on something that its own sales do not show yet.
+/// </summary>
 public sealed class OfferLearningTests
 {
     private const int Products = 400;
@@ -88,7 +90,7 @@ public sealed class OfferLearningTests
     private static (DemandHistory Sold, double Expected)[] ShopOf(string cause) =>
         [.. Enumerable.Range(0, Products).Select(product => ProductOf(cause, product))];
 
-    // At random times comes a week of the cause, whose own effect is taken out; then sales halve for four weeks.
+    // The cause occurs for a week at random times, with its direct effect removed, and sales then halve for four weeks.
     // Categories rise and fall instead, and their products sell too little to show it.
     private static (DemandHistory Sold, double Expected) ProductOf(string cause, int product)
     {

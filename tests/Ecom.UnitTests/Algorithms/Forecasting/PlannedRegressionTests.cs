@@ -2,7 +2,7 @@ using Ecom.Algorithms.Forecasting;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 
-/// <summary>A series that answers a promotion three times as strongly as others do.</summary>
+/// <summary>Uses a series that responds to a promotion three times as strongly as others.</summary>
 public sealed class PlannedRegressionTests
 {
     private static readonly double[] _promoted = [1];

@@ -30,7 +30,7 @@ public sealed class FraudJudgeTests
         Assert.InRange(0, gain.Low, gain.High);
     }
 
-    // The frauds of a card are alike: what is drawn by chance is drawn for the whole card.
+    // The frauds of a card are correlated, so the noise is drawn once per card.
     private static double[] Scores(int seed, double signal)
     {
         var random = new Random(seed);

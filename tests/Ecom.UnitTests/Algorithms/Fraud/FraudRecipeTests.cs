@@ -39,7 +39,7 @@ public sealed class FraudRecipeTests
     {
         var before = Bytes(Of(trees).Fit(_table, AsOf));
 
-        // Payments after the instant, the young ones before it, and every label that came after it: all another.
+        // Change the payments after the cutoff, the immature ones before it, and every label that arrived after it.
         var first = _table.FirstAt(AsOf - (10 * Day));
         var values = _table.Values.ToArray();
         values.AsSpan(first * 2).Fill(42);
@@ -52,7 +52,7 @@ public sealed class FraudRecipeTests
 
         Assert.Equal(before, Bytes(Of(trees).Fit(rewritten, AsOf)));
 
-        // The negative control: what was known is learnt from.
+        // As a negative control, changing known data does change the model.
         var other = _table with { FraudKnownMs = [.. _table.FraudKnownMs.Select(known => known == AsOf ? 0 : known)] };
         other.FraudKnownMs[0] = AsOf;
         Assert.NotEqual(before, Bytes(Of(trees).Fit(other, AsOf)));
@@ -80,7 +80,7 @@ public sealed class FraudRecipeTests
     [Fact]
     public void A_short_history_is_calibrated_without_the_delay_of_labels()
     {
-        // Known until day 20, calibrated on days 6 to 20: nothing was known when they began.
+        // Labels are known until day 20, and calibration uses days 6 to 20. No label was known when those days began.
         var model = _recipe.Fit(_table, 30 * Day);
 
         Assert.Equal(0.9, model.Score([1, 0]), 0.2);
@@ -102,7 +102,8 @@ public sealed class FraudRecipeTests
 
     private static FraudRecipe Of(bool trees) => trees ? _recipe : _recipe with { Trees = null };
 
-    // A tenth of the payments has feature 0; nine of ten of them are fraud, as 2 % of the others. Labels take 5 days.
+    // A tenth of the payments have feature 0. Of those 90% are fraud, compared with 2% of the others. Labels arrive
+    // after 5 days.
     private static FraudTable Planted()
     {
         var random = new Random(5);

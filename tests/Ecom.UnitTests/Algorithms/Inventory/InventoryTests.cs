@@ -43,7 +43,7 @@ public sealed class InventoryTests
     [Fact]
     public void Levels_are_the_hand_computed_ones()
     {
-        // 3 days to deliver, looked at daily: 4 days of 10, z(0.95) · 4 = 6.5794, and 7 days more to order for.
+        // A lead time of 3 days with daily review: 4 days of 10, z(0.95) · 4 = 6.5794, and 7 more days of cover.
         var options = new StockPolicyOptions { LeadTime = 3, ReviewPeriod = 1, CoverPeriods = 7, ServiceLevel = 0.95 };
         var demand = Enumerable.Repeat(10.0, 14).ToArray();
 
@@ -60,7 +60,7 @@ public sealed class InventoryTests
     [Fact]
     public void A_lead_time_that_varies_needs_the_published_safety_stock()
     {
-        // 2,500 a day give or take 500, delivered in 7 days give or take 7, to last in nine of ten cases.
+        // Demand of 2,500 ± 500 a day, a lead time of 7 ± 7 days, and a service level of 90%.
         var options = new StockPolicyOptions { LeadTime = 6, LeadTimeDeviation = 7, ServiceLevel = 0.9 };
         double[] demand = [.. Enumerable.Repeat(2500.0, 7)];
 

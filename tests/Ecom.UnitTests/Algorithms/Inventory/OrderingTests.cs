@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Algorithms.Inventory;
 /// <summary>Worked examples of Snyder and Shen, "Fundamentals of supply chain theory", as published.</summary>
 public sealed class OrderingTests
 {
-    // A year of 1,300 candy bars: 8 an order, 0.225 to hold one, a month until they come.
+    // 1,300 candy bars a year, 8 per order, 0.225 to hold one, and a lead time of one month.
     private static readonly OrderedDemand _bars = new(8, 0.225, 7.5, 1_300, 1_300 / 12.0, 150 / Math.Sqrt(12));
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class OrderingTests
         var demand = Poisson(mean);
         var best = OrderLevels.Solve(orderCost, 1, 9, demand);
 
-        // Played out with the same demand for each pair of levels.
+        // Simulates each pair of levels with the same demand.
         var random = new Random(5);
         var units = Enumerable.Range(0, 200_000).Select(_ => Draw(demand, random.NextDouble())).ToArray();
         Assert.Equal(best.Cost, CostOf(best.ReorderPoint, best.OrderUpTo), best.Cost * 0.02);

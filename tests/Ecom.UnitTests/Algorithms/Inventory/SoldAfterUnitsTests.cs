@@ -7,7 +7,7 @@ public sealed class SoldAfterUnitsTests
     [Fact]
     public void What_sells_in_bursts_sells_more_after_a_unit_than_after_any_day()
     {
-        // Four at once every ten days: after its first unit three more, after its last none.
+        // Four units together every ten days: three more follow the first unit, and none the last.
         double[] series = [.. Enumerable.Range(0, 100).Select(day => day % 10 == 5 ? 4.0 : 0)];
 
         var after = SoldAfterUnits.In(series, leadTime: 4)!;

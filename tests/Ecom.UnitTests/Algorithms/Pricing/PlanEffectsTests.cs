@@ -9,7 +9,7 @@ public sealed class PlanEffectsTests
     [Fact]
     public void Effects_are_told_apart_from_what_series_always_sell_and_from_what_happens_to_all_of_them()
     {
-        // In good weeks all prices are high, so that dear would seem to sell well.
+        // All prices are high in good weeks, so that high prices would seem to increase sales.
         var random = new Random(3);
         double[] weeks = [.. Enumerable.Range(0, Periods).Select(_ => random.NextDouble())];
         var effects = PlanEffects.Fit([.. Series().Select(one =>

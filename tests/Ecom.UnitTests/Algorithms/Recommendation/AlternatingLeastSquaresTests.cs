@@ -94,7 +94,7 @@ public sealed class AlternatingLeastSquaresTests
     [Fact]
     public void The_defaults_find_tastes_in_a_catalogue_of_many_items_that_few_take_up()
     {
-        // 100 tastes of 60 items, 8 users a taste who know 8 of them: a pair that is not there must not count so much
+        // 100 tastes of 60 items, with 8 users per taste who have 8 items each. Missing pairs must not weigh so much
         // that nothing is learnt.
         var random = new Random(1);
         var baskets = new int[800][];
@@ -133,7 +133,8 @@ public sealed class AlternatingLeastSquaresTests
             () => AlternatingLeastSquares.Fit(data, Shops.Ids(1), options)));
     }
 
-    // Weighted squared error over all cells with every user folded in, and that of a model that answers 0.
+    // Returns the weighted squared error over all cells with every user folded in, and that of a model that always
+    // predicts 0.
     private static (double Loss, double Zero) Loss(AlternatingLeastSquares model, Interactions data)
     {
         var (loss, zero) = (0.0, 0.0);

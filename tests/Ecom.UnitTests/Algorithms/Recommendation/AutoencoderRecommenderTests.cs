@@ -55,7 +55,7 @@ public sealed class AutoencoderRecommenderTests
         model.Contributions(history, 5, five);
         model.Contributions(history, 6, six);
 
-        // All scores share one constant, so differences of two items tell; nothing at all is nearly nobody's history.
+        // All scores share one constant, so compare differences between two items.
         var (with, without) = (new float[9], new float[9]);
         model.Score(history, with);
         Silent(layers).Score(history, without);
@@ -102,7 +102,7 @@ public sealed class AutoencoderRecommenderTests
     private static AutoencoderRecommender Random(int items, int hidden, int latent, int layers) =>
         new(Shops.Ids(items), Weights(new Random(1), items, hidden, latent, layers));
 
-    // The same net, deaf to any history.
+    // Returns the same network with the history input disabled.
     private static AutoencoderRecommender Silent(int layers)
     {
         var weights = Weights(new Random(1), items: 9, hidden: 6, latent: 3, layers);

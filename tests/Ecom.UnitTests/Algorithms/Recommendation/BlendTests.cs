@@ -229,7 +229,7 @@ public sealed class BlendTests
             recency: 1);
     }
 
-    // The last item of each user is wanted.
+    // Holds out the last item of each user.
     private static (Interactions Known, Interactions Wanted) Split(Interactions data)
     {
         var rows = Enumerable.Range(0, data.UserCount).Select(user => data.ItemsOf(user).ToArray()).ToArray();

@@ -69,7 +69,7 @@ public sealed class DiversityTests
     [Fact]
     public void Lists_of_head_and_tail_cover_more_of_the_catalogue()
     {
-        // Everybody's best ten are the same ten; behind them come ten of the visitor's own, hardly worse.
+        // All visitors have the same top ten, followed by ten of their own with slightly lower scores.
         var popular = Popular(210, [.. Enumerable.Range(0, 10)]);
         HashSet<int> plain = [], diverse = [];
         for (var user = 0; user < 20; user++)

@@ -76,7 +76,7 @@ public sealed class RatingFactorisationTests
     [Fact]
     public void Which_items_were_rated_tells_something_where_taste_decides_it()
     {
-        // Users of a taste rate only its items, and three ratings a user say too little by themselves.
+        // Users of a taste rate only its items, and three ratings per user are too few by themselves.
         var random = new Random(3);
         var (users, items, values) = (new List<int>(), new List<int>(), new List<float>());
         for (var user = 0; user < 400; user++)
@@ -187,7 +187,7 @@ public sealed class RatingFactorisationTests
         ValidationShare = 0,
     };
 
-    // Rank 3 with biases, 200 × 150, 40 % seen, of which 10 % are the test.
+    // Rank 3 with biases, 200 × 150, 40% observed, of which 10% are the test set.
     private static (Ratings Train, Ratings Test) Planted(int seed)
     {
         var random = new Random(seed);

@@ -2,7 +2,7 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.UnitTests.Algorithms.Recommendation;
 
-/// <summary>What every recommender must keep, whatever its method.</summary>
+/// <summary>Checks the properties that every recommender must have.</summary>
 public sealed class RecommenderConformanceTests
 {
     public static TheoryData<string> Kinds =>
@@ -68,7 +68,7 @@ public sealed class RecommenderConformanceTests
         }
     }
 
-    // By memory, which shows work that is done again for each item and doesn't vary as time does.
+    // Measures allocations, which reveal work repeated per item and vary less than time.
     [Theory]
     [MemberData(nameof(Kinds))]
     public void Explaining_a_list_costs_little_more_than_explaining_one_item(string kind)
@@ -207,7 +207,7 @@ public sealed class RecommenderConformanceTests
                 Backward = 1,
                 HistoryDecay = float.PositiveInfinity,
             }),
-            // The users who took an item up, as its attributes.
+            // Uses the users of an item as its attributes.
             "content" => ContentSimilarity.Fit(data.Transpose(), ids),
             "co-purchase" => CoPurchase.Fit(data, ids, new CoPurchaseOptions()),
             "rp3beta" => RandomWalk.Fit(data, ids, new RandomWalkOptions { Threads = threads }),

@@ -77,7 +77,7 @@ public sealed class SessionModelTests
     [Fact]
     public void A_planted_order_is_found_by_rules_and_not_by_counts_without_order()
     {
-        // Always 0 → 1 → 2 … → 9 and round again, starting anywhere: only order tells the next item.
+        // Sessions cycle 0 → 1 → 2 … → 9 from any start, so only the order predicts the next item.
         var sessions = Sessions.Create(
             10,
             [.. Enumerable.Range(0, 50).Select(start => Enumerable.Range(start, 6).Select(at => at % 10).ToArray())]);

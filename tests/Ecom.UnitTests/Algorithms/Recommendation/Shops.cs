@@ -2,7 +2,7 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.UnitTests.Algorithms.Recommendation;
 
-/// <summary>Small shops with a known truth.</summary>
+/// <summary>Creates small shops with a known structure.</summary>
 internal static class Shops
 {
     /// <summary>Items of weight 1, the newest last.</summary>
@@ -10,7 +10,7 @@ internal static class Shops
 
     public static string[] Ids(int count) => [.. Enumerable.Range(0, count).Select(item => $"item-{item}")];
 
-    /// <summary>Users × items from one list of items a user.</summary>
+    /// <summary>Creates a users × items matrix from one list of items per user.</summary>
     public static Interactions Of(int itemCount, params int[][] baskets) => Interactions.Create(
         baskets.Length,
         itemCount,
@@ -22,7 +22,8 @@ internal static class Shops
         data.ItemCount, [.. Enumerable.Range(0, data.UserCount).Select(user => data.ItemsOf(user).ToArray())]);
 
     /// <summary>
-    /// Two tastes of 10 items each, 100 users a taste, who buy 6 of their own items and rarely one of the others.
+    /// Creates two tastes of 10 items and 100 users each. A user buys 6 items of their taste and rarely one of the
+    /// other.
     /// </summary>
     public static Interactions TwoTastes(int seed)
     {

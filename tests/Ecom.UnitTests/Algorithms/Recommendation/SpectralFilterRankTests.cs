@@ -9,7 +9,7 @@ public sealed class SpectralFilterRankTests
     [InlineData(5)]
     public void Data_of_less_rank_than_wanted_gives_numbers_and_finds_the_taste(int taken)
     {
-        // A window that turns over ten items of each taste: some of its singular values are zero.
+        // A window that rotates over the ten items of each taste, so some singular values are zero.
         var data = Shops.Of(20, [.. Enumerable.Range(0, 40).Select(user => Enumerable.Range(0, taken)
             .Select(at => (user % 2 * 10) + ((user + at) % 10)).ToArray())]);
 

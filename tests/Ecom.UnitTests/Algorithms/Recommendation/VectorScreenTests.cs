@@ -16,7 +16,7 @@ public sealed class VectorScreenTests
         var random = new Random(items);
         for (var turn = 0; turn < 40; turn++)
         {
-            // Whole numbers: sums are exact in any order. Many vectors are alike, so that bounds lie close together.
+            // Integers make sums exact in any order. Many vectors are similar, so that the bounds are close together.
             var direction = Vector(random, length, 20);
             var vectors = Enumerable.Range(0, items).SelectMany(_ => Near(direction)).ToArray();
             var visitor = Vector(random, length, 50);

@@ -75,7 +75,7 @@ public sealed class KMeansTests
             KMeans.Fit(points, 2, single with { Seed = seed }).Inertia
             - KMeans.Fit(points, 2, single with { Seed = seed, Restarts = 20 }).Inertia).ToArray();
 
-        // The first of the twenty is the single one.
+        // The first of the twenty starts is the same as the single start.
         Assert.All(gains, gain => Assert.True(gain >= 0));
         Assert.Contains(gains, gain => gain > 1e-6);
     }

@@ -26,7 +26,7 @@ public sealed class BenchTests
     [Fact]
     public async Task A_rate_is_kept_and_latency_counts_from_the_intended_time()
     {
-        // Two lanes of 200 ms serve 10 requests a second; 100 are offered, so the last ones wait for long.
+        // Two lanes of 200 ms serve 10 requests a second. 100 are offered, so the last ones wait a long time.
         var run = await new OpenLoop(lanes: 2).RunAsync(
             100,
             TimeSpan.FromSeconds(0.5),
@@ -44,7 +44,7 @@ public sealed class BenchTests
     {
         var numbers = new System.Collections.Concurrent.ConcurrentBag<long>();
 
-        // However late this machine is.
+        // A generous limit, so that a slow machine does not fail the test.
         var run = await new OpenLoop(lanes: 20) { Lateness = TimeSpan.FromMinutes(2) }.RunAsync(
             200,
             TimeSpan.FromSeconds(0.3),

@@ -77,7 +77,8 @@ public sealed class CustomerCommandsTests : IDisposable
     [Fact]
     public async Task A_pair_that_is_always_bought_together_is_completed()
     {
-        // Products 10001 and 10002 always, others at random; a hidden one of the pair is the first proposal.
+        // Every basket has products 10001 and 10002 and random others. A hidden one of the pair is the first
+        // suggestion.
         var random = new Random(3);
         var sales = WriteSales(400, number => [10001, 10002, 10003 + random.Next(40)]);
 

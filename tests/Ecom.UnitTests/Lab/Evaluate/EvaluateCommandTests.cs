@@ -5,7 +5,7 @@ using Ecom.Lab.Commands;
 
 namespace Ecom.UnitTests.Lab.Evaluate;
 
-/// <summary>The command <c>evaluate recommend</c> as it is called: on tiny files, good and bad.</summary>
+/// <summary>Runs <c>evaluate recommend</c> on small valid and invalid files.</summary>
 public sealed class EvaluateCommandTests : IDisposable
 {
     private static readonly string[] _metrics = ["ndcg@10", "hr@10", "recall@20", "ndcg@20", "coverage@20"];
@@ -106,7 +106,7 @@ public sealed class EvaluateCommandTests : IDisposable
         await Assert.ThrowsAsync<SetupException>(() => InvokeAsync("--train", gone, "--test", gone, "--threads", "0"));
     }
 
-    // Ten users a taste; each took five products of their own ten, and takes a sixth and a seventh.
+    // Ten users per taste. Each has five of the taste's ten products, and then buys a sixth and a seventh.
     private static string TwoTastes(int step) => string.Join('\n', Enumerable.Range(0, 40).Select(user =>
     {
         var steps = step == 0 ? Enumerable.Range(0, 4) : [step];
@@ -128,7 +128,7 @@ public sealed class EvaluateCommandTests : IDisposable
         Assert.Equal(0, code);
     }
 
-    // The program itself, with what it prints.
+    // Runs the real program and captures its output.
     private static async Task<(int Code, string Text)> RunAsync(params string[] options)
     {
         var start = new ProcessStartInfo("dotnet") { RedirectStandardOutput = true, RedirectStandardError = true };

@@ -49,7 +49,7 @@ public sealed class ForecastCommandTests : IDisposable
     [Fact]
     public async Task The_error_of_a_competition_is_that_of_its_definition()
     {
-        // Repeating 10, 20 for 12, 22: scaled by the past's own error of 1 a season.
+        // Forecasts 10, 20 for the actual 12, 22, scaled by the in-sample seasonal error of 1.
         var train = Write("train.csv", "unique_id,t,y\na,1,8\na,2,18\na,3,9\na,4,19\na,5,10\na,6,20\n");
         var test = Write("test.csv", "unique_id,t,y\na,7,12\na,8,22\n");
         var info = Write("info.csv", "unique_id,period,freq\na,HALF,2\n");

@@ -5,7 +5,7 @@ using Ecom.Lab.Commands;
 namespace Ecom.UnitTests.Lab.Evaluate;
 
 /// <summary>
-/// The commands that read what had been planned, on a shop whose products sell three times as much on a deal.
+/// Tests the commands that use planned prices and deals, on a shop whose products sell three times as much on a deal.
 /// </summary>
 public sealed class PlannedCommandTests : IDisposable
 {

@@ -26,7 +26,7 @@ public sealed class PlannedSeriesTests
         }
     }
 
-    // Three times as much at a price a third lower, which comes without a pattern.
+    // Sales triple at a price that is a third lower, at irregular times.
     private static IEnumerable<string> Lines()
     {
         var random = new Random(5);

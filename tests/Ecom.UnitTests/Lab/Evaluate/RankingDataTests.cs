@@ -71,7 +71,7 @@ public sealed class RankingDataTests : IDisposable
     [Fact]
     public void Kinds_of_behaviour_that_predict_purchases_get_weight()
     {
-        // Each user bought one product, looked at those of one taste, and buys another of that taste.
+        // Each user bought one product, viewed those of one taste, and then buys another of that taste.
         string[] Lines(Func<int, IEnumerable<int>> items) =>
             [.. Enumerable.Range(0, 60).SelectMany(user => items(user).Select(item => $"u{user} i{item}"))];
         int Of(int user, int step) => (user % 3 * 10) + ((user + step) % 10);
@@ -80,7 +80,7 @@ public sealed class RankingDataTests : IDisposable
         var data = BehaviourData.Read(
             $"buy={buy},view={view}", Write("valid", Lines(user => [Of(user, 3)])), Write("test", Lines(
                 user => [Of(user, 4)])));
-        // Memory for neighbours only: methods of vectors take their time without optimisation.
+        // Allow only enough memory for neighbour models, because factor models are slow in unoptimised builds.
         var options = new TuningOptions { Threads = 1, Budget = TimeSpan.FromSeconds(1), MostBytes = 30_000 };
 
         var bought = Value(data.BuysOnly);

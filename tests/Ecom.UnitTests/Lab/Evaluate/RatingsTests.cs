@@ -82,7 +82,7 @@ public sealed class RatingsTests
         Assert.All(rows, row => Assert.InRange(row.Metrics["mae"], 0.01, row.Metrics["rmse"]));
     }
 
-    // Two tastes, that of users with even numbers and the other: what one likes the other does not.
+    // Users with even and odd numbers have opposite tastes.
     private static RatingsFile Planted()
     {
         var random = new Random(1);

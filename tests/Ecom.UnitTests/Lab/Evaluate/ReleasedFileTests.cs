@@ -5,7 +5,7 @@ using Ecom.UnitTests.Import;
 
 namespace Ecom.UnitTests.Lab.Evaluate;
 
-/// <summary>Files that the first release read give the same values, and what is assumed is said.</summary>
+/// <summary>Files that the first release could read give the same values, and assumptions are reported.</summary>
 public sealed class ReleasedFileTests : IDisposable
 {
     private const string Header = "TX_DATETIME,CUSTOMER_ID,TERMINAL_ID,TX_AMOUNT,TX_FRAUD\n";

@@ -6,7 +6,7 @@ namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 /// <summary>Figures of situations as a table.</summary>
 internal static class DecisionsDisplay
 {
-    /// <param name="title">Who decided.</param>
+    /// <param name="title">The table title, which names the decision method.</param>
     /// <param name="rows">A row a situation.</param>
     public static void Show(string title, IReadOnlyList<SituationFigures> rows)
     {

@@ -4,7 +4,7 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 
-/// <summary>The fraud service's program, deciding in memory what it is sent.</summary>
+/// <summary>Runs the fraud service's program in replay mode, in which it decides in memory on its input.</summary>
 internal static class FraudReplay
 {
     private const string Service = "fraud";
@@ -13,10 +13,10 @@ internal static class FraudReplay
     public static Task BuildAsync(CancellationToken cancellation) =>
         ReleaseBuild.RunAsync(Path.Combine(Repository.Root, "services", Service), cancellation);
 
-    /// <summary>Lets rules decide, with a model or alone.</summary>
-    /// <param name="lines">What it is sent.</param>
+    /// <summary>Runs the rules, with or without a model.</summary>
+    /// <param name="lines">The input lines.</param>
     /// <param name="model">File of a model; null for none.</param>
-    /// <param name="cancellation">Stops it.</param>
+    /// <param name="cancellation">Kills the process.</param>
     /// <returns>A line for each decision.</returns>
     public static async Task<IReadOnlyList<string>> RunAsync(
         IEnumerable<string> lines, FileInfo? model, CancellationToken cancellation)
@@ -38,7 +38,7 @@ internal static class FraudReplay
         await process.WaitForExitAsync(cancellation);
         if (process.ExitCode != 0)
         {
-            throw new SetupException("The fraud service could not decide; it says above why.");
+            throw new SetupException("The fraud service failed; see its output above.");
         }
 
         await writing;

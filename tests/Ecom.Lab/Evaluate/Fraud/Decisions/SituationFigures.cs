@@ -2,34 +2,36 @@ using Ecom.Simulator.Situations;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 
-/// <summary>What was decided in all variations of a situation.</summary>
+/// <summary>The decision statistics over all variations of a situation.</summary>
 internal sealed record SituationFigures
 {
     public required string Situation { get; init; }
 
     public required bool IsAttack { get; init; }
 
-    /// <summary>Judged payments of all variations.</summary>
+    /// <summary>The number of evaluated payments in all variations.</summary>
     public required int Payments { get; init; }
 
     public required double Refused { get; init; }
 
     public required double Held { get; init; }
 
-    /// <summary>Share of the variations of which no payment was held or refused; null for genuine customers.</summary>
+    /// <summary>The share of variations in which no payment was held or blocked; null for genuine customers.</summary>
     public double? Missed { get; init; }
 
-    /// <summary>The payment at which it is caught, of half of the variations that are; null if none is.</summary>
+    /// <summary>
+    /// The median number of the first caught payment, over the variations that were caught; null if none was.
+    /// </summary>
     public double? CaughtAt { get; init; }
 
-    /// <summary>What was lost on average before, or in all where nothing was caught; minor units.</summary>
+    /// <summary>The mean loss before detection, or the total loss if undetected, in minor units.</summary>
     public double? Lost { get; init; }
 
     /// <summary>Share of the payments that passed.</summary>
     public double Allowed => 1 - Refused - Held;
 
-    /// <summary>Adds up.</summary>
-    /// <param name="situation">What was played.</param>
+    /// <summary>Aggregates the decisions of all variations.</summary>
+    /// <param name="situation">The simulated situation.</param>
     /// <param name="variations">The payments of each variation.</param>
     /// <param name="decisions">Allow, Review or Block by payment.</param>
     public static SituationFigures Of(

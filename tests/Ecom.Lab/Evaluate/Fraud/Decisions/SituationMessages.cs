@@ -6,7 +6,7 @@ using Ecom.Simulator.Situations;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 
-/// <summary>What the fraud service hears of staged payments.</summary>
+/// <summary>Converts staged payments to the messages that the fraud service receives.</summary>
 internal static class SituationMessages
 {
     private const string Currency = "GBP";
@@ -61,7 +61,7 @@ internal static class SituationMessages
         }
     }
 
-    // What is not judged is sent as history.
+    // Payments that are not evaluated are sent as backfill.
     private static PaymentAttempted PaymentOf(StagedPayment payment) => new()
     {
         EventId = Guid.NewGuid(),

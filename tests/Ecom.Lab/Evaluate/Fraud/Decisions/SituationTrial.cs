@@ -3,9 +3,9 @@ using Ecom.Simulator.Situations;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 
-/// <summary>All situations of a shop as lines for the fraud service, and its answers as figures.</summary>
-/// <param name="seed">Makes people, amounts and times.</param>
-/// <param name="variations">Of each situation.</param>
+/// <summary>Generates the fraud service's input for all situations and aggregates its decisions.</summary>
+/// <param name="seed">The seed for people, amounts and times.</param>
+/// <param name="variations">The number of variations of each situation.</param>
 internal sealed class SituationTrial(int seed, int variations)
 {
     private readonly (Situation Situation, IReadOnlyList<StagedPayment>[] Variations)[] _played =
@@ -16,14 +16,15 @@ internal sealed class SituationTrial(int seed, int variations)
     ];
 
     /// <summary>
-    /// Messages as ingestion's log has them; an empty line after what the shop sold before, and after each variation.
+    /// Returns the messages in the format of ingestion's log, with an empty line after the shop's history and after
+    /// each variation.
     /// </summary>
     public IEnumerable<string> Lines() =>
         _played.SelectMany(one => one.Variations).Prepend(Situation.ShopBefore(seed))
             .SelectMany(payments => SituationMessages.Of(payments).Select(LineOf).Append(string.Empty));
 
-    /// <summary>A row a situation.</summary>
-    /// <param name="answers">A line for each judged payment.</param>
+    /// <summary>Returns one row per situation.</summary>
+    /// <param name="answers">One output line per evaluated payment.</param>
     public IReadOnlyList<SituationFigures> Read(IEnumerable<string> answers)
     {
         var decisions = answers.Select(answer => JsonElement.Parse(answer)).ToDictionary(

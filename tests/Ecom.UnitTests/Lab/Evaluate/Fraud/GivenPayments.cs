@@ -5,7 +5,7 @@ using Ecom.Lab.Evaluate.Fraud;
 namespace Ecom.UnitTests.Lab.Evaluate.Fraud;
 
 /// <summary>
-/// A small world of payments with known truth: great amounts are fraud, and so is all at a bad terminal.
+/// Generates payments with known labels: large amounts are fraud, as are all payments at a compromised terminal.
 /// </summary>
 internal static class GivenPayments
 {
